@@ -117,7 +117,7 @@ internal static class BriefVerb
             Description = "Seeds for the upgrade as planned; each variant uses half as many. With hcu, the "
                 + "comparison of procedures uses as many, and at least 4 (default: 10).",
         };
-        SimulationOptions making = new();
+        SimulationOptions simulation = new();
         Command verb = new("brief", """
             Write an upgrade runbook for node operators, from your node list.
             Simulates the upgrade, and reports its impact and what to check beforehand. With hcu, it compares
@@ -125,8 +125,8 @@ internal static class BriefVerb
             """)
         {
             nodes, to, from, strategy, window, at, height, protocol, announced, call, epochEnds, snapshot, profile,
-            rtt, placement, affected, replay, procedure, loading, bugShare, emergency, seeds, making.Results,
-            making.Workers,
+            rtt, placement, affected, replay, procedure, loading, bugShare, emergency, seeds, simulation.Results,
+            simulation.Workers,
         };
         verb.SetAction(parsed =>
         {
@@ -136,7 +136,7 @@ internal static class BriefVerb
                 : RttMatrix.Aws;
             RunbookRequest request = new(
                 Inventory.Read(list, parsed.GetRequiredValue(to), regions, parsed.GetValue(from)),
-                PlaybookOf(parsed.GetRequiredValue(strategy)), WindowOf(parsed.GetRequiredValue(window)),
+                StrategyOf(parsed.GetRequiredValue(strategy)), WindowOf(parsed.GetRequiredValue(window)),
                 Clock.Read(at.Name, parsed.GetValue(at)), null, ProfileOf(parsed.GetRequiredValue(profile)),
                 (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), 1, 1000, 10));
             if (parsed.GetValue(height) is { } text)
@@ -157,8 +157,9 @@ internal static class BriefVerb
                     throw new ScenarioException("--replay-log requires --strategy hcu");
                 if (parsed.GetValue(affected) is not null)
                     throw new ScenarioException("--chunks-affected and --replay-log both set the share; use one");
-                ReplayLog counts = InputFile.Opened(log, log, said => new ScenarioException($"--replay-log: {said}"),
-                    file => ReplayLogReader.Read(file, log));
+                ReplayLog counts = InputFile.Opened(log, log,
+                    problem => new ScenarioException($"--replay-log: {problem}"), file =>
+                        ReplayLogReader.Read(file, log));
                 request = request.Measured(counts, Path.GetFileName(log));
             }
 
@@ -177,7 +178,7 @@ internal static class BriefVerb
             };
             if (parsed.GetValue(protocol) is { } next)
                 request = request with { ProtocolVersion = VersionOf(request, next) };
-            RunOptions options = making.Parse(parsed, list, new Selection(null, null, null)) with
+            RunOptions options = simulation.Parse(parsed, list, new Selection(null, null, null)) with
             {
                 ProgressOutput = progress ?? new ProgressOutput(TextWriter.Null, IsTerminal: false),
             };
@@ -207,7 +208,7 @@ internal static class BriefVerb
         _ => throw new ScenarioException($"{option}: '{typed}' is neither on nor off"),
     };
 
-    private static StrategyRunbook PlaybookOf(string name) =>
+    private static StrategyRunbook StrategyOf(string name) =>
         StrategyRunbook.All.FirstOrDefault(strategy => strategy.Name == name)
             ?? throw new ScenarioException($"--strategy: unknown strategy '{name}'; "
                 + Suggestions.Allowed(name, [.. StrategyRunbook.All.Select(strategy => strategy.Name)]));
@@ -275,27 +276,28 @@ internal static class BriefVerb
 
     private static SimDuration WindowOf(string text) => DurationOf("--window", text, "1m", "60 days");
 
-    /// <summary>Up to two readings of a bare number that lie in a range; without any, the range.</summary>
-    private static string WithUnits(string digits, string least, string most)
+    /// <summary>Suggests up to two units with which a bare number is in range, as in <c>30m or 30h</c>. If there is
+    /// none, it states the range.</summary>
+    private static string SuggestUnits(string digits, string min, string max)
     {
         double number = double.Parse(digits, CultureInfo.InvariantCulture);
-        (double low, double high) = (TypedDuration.Parse(least).TotalSeconds, TypedDuration.Parse(most).TotalSeconds);
+        (double low, double high) = (TypedDuration.Parse(min).TotalSeconds, TypedDuration.Parse(max).TotalSeconds);
         (string Name, double Seconds)[] units = [("m", 60 * number), ("h", 3_600 * number), ("s", number)];
         string[] allowed = [.. units.Where(unit => unit.Seconds >= low && unit.Seconds <= high)
             .Select(unit => digits + unit.Name).Take(2)];
-        return allowed is [] ? $"a duration from {least} to {most}" : string.Join(" or ", allowed);
+        return allowed is [] ? $"a duration from {min} to {max}" : string.Join(" or ", allowed);
     }
 
-    private static SimDuration DurationOf(string option, string text, string least, string most)
+    private static SimDuration DurationOf(string option, string text, string min, string max)
     {
         if (text.Length > 0 && text.All(char.IsAsciiDigit))
-            throw new ScenarioException($"{option}: '{text}' has no unit; write {WithUnits(text, least, most)}");
+            throw new ScenarioException($"{option}: '{text}' has no unit; write {SuggestUnits(text, min, max)}");
         try
         {
             SimDuration time = TypedDuration.Parse(text);
-            return time >= TypedDuration.Parse(least) && time <= TypedDuration.Parse(most)
+            return time >= TypedDuration.Parse(min) && time <= TypedDuration.Parse(max)
                 ? time
-                : throw new FormatException($"{text} is out of range; allowed: {least} to {most}");
+                : throw new FormatException($"{text} is out of range; allowed: {min} to {max}");
         }
         catch (FormatException wrong)
         {

@@ -17,8 +17,8 @@ internal static class CheckVerb
         {
             Description = "A scenario file. Its baseline file is next to it, with the extension .baseline.",
         };
-        SelectionOptions which = new();
-        SimulationOptions making = new();
+        SelectionOptions filters = new();
+        SimulationOptions simulation = new();
         Option<string?> accept = new("--accept")
         {
             Description = "Save the current results as the baseline, with this reason.",
@@ -43,11 +43,11 @@ internal static class CheckVerb
             To check a file for errors use 'plan'; to test FlowSim itself use 'validate', 'conform' or 'audit'.
             """)
         {
-            file, which.Scenario, which.Tag, accept, seeds, budget, night, making.Results, making.Workers,
+            file, filters.Scenario, filters.Tag, accept, seeds, budget, night, simulation.Results, simulation.Workers,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Parse(parsed, parsed.GetRequiredValue(file), which.Read(parsed));
+            RunOptions options = simulation.Parse(parsed, parsed.GetRequiredValue(file), filters.Read(parsed));
             CheckOptions check = new(Reason(parsed.GetValue(accept)),
                 (int)CommandLine.Number("--new-seeds", parsed.GetValue(seeds), 0, 999, 0),
                 parsed.GetValue(budget) is { } most ? BudgetOf(most) : null,

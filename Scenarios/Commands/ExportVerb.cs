@@ -16,7 +16,7 @@ internal static class ExportVerb
     private const string Perfetto = "perfetto";
 
     /// <summary>The default start time, since dashboards need a calendar date.</summary>
-    private static readonly DateTime SomeDay = new(2026, 1, 1, 0, 0, 0, DateTimeKind.Utc);
+    private static readonly DateTime DefaultStart = new(2026, 1, 1, 0, 0, 0, DateTimeKind.Utc);
 
     private static readonly string[] Formats = [Parquet, OpenMetrics, Perfetto];
 
@@ -24,8 +24,8 @@ internal static class ExportVerb
     {
         Argument<string> format = new("FORMAT") { Description = $"One of {string.Join(", ", Formats)}." };
         format.CompletionSources.Add(Formats);
-        SelectionOptions which = new();
-        SimulationOptions making = new();
+        SelectionOptions filters = new();
+        SimulationOptions simulation = new();
         Option<string?> to = new("--to")
         {
             Description = "The output path (default: the folder FILE-parquet, FILE.openmetrics or FILE.pftrace).",
@@ -55,8 +55,8 @@ internal static class ExportVerb
               perfetto      One run, as a trace.
             """)
         {
-            format, which.File, which.Scenario, which.Tag, which.Set, which.Seed, which.Seeds, to, node, every, at,
-            program, making.Results,
+            format, filters.File, filters.Scenario, filters.Tag, filters.Set, filters.Seed, filters.Seeds, to, node,
+            every, at, program, simulation.Results,
         };
         verb.SetAction(parsed =>
         {
@@ -64,7 +64,7 @@ internal static class ExportVerb
             if (!Formats.Contains(wanted))
                 throw new ScenarioException(
                     $"export: unknown format '{wanted}'; {Suggestions.Allowed(wanted, Formats)}");
-            string scenarios = parsed.GetRequiredValue(which.File);
+            string scenarios = parsed.GetRequiredValue(filters.File);
             string name = Path.GetFileNameWithoutExtension(scenarios);
             string ending = wanted switch
             {
@@ -77,11 +77,11 @@ internal static class ExportVerb
                 throw new ScenarioException($"--program works only with {Parquet}; {wanted} simulates the runs again");
             string target = parsed.GetValue(to)
                 ?? NewFile.ReserveDefault((build is null ? name : $"{name}-{build}") + ending);
-            SimDuration pause = EveryOf(parsed.GetValue(every));
-            DateTime begin = Clock.Read(at.Name, parsed.GetValue(at)) ?? SomeDay;
-            string results = parsed.GetRequiredValue(making.Results);
+            SimDuration interval = EveryOf(parsed.GetValue(every));
+            DateTime begin = Clock.Read(at.Name, parsed.GetValue(at)) ?? DefaultStart;
+            string results = parsed.GetRequiredValue(simulation.Results);
             ExportCommand Load() => new(
-                new RunOptions(scenarios, which.Read(parsed), results, 1, false, true), target, output, error);
+                new RunOptions(scenarios, filters.Read(parsed), results, 1, false, true), target, output, error);
             ExportCommand command = build is null ? Load() : StoredReading.ReadAs(build, Load);
             if (wanted is not Parquet)
             {
@@ -94,7 +94,7 @@ internal static class ExportVerb
                 Parquet when build is not null => command.Parquet(
                     build, new RecordsCommand(results, [], output, error) { Source = scenarios }.RunsOf(build), cancel),
                 Parquet => command.Parquet(cancel),
-                OpenMetrics => command.OpenMetrics(parsed.GetValue(node), pause, begin, cancel),
+                OpenMetrics => command.OpenMetrics(parsed.GetValue(node), interval, begin, cancel),
                 _ => command.Perfetto(parsed.GetValue(node), cancel),
             });
         });

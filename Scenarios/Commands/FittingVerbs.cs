@@ -37,21 +37,21 @@ internal static class FittingVerbs
             Description = "Known gains of the block-time controller, as in KP=2,KI=0.6,KD=3, or 'profile'. Others are "
                 + "unknown.",
         };
-        SimulationOptions making = new();
+        SimulationOptions simulation = new();
         Command verb = new("fit", """
             Calibrate a profile to a real network's block headers, metrics and ping times.
             Simulates each candidate model, reports which assumptions the data confirm, contradict or leave
             open, and writes a profile of the network. Flags and gains are treated as unknown unless given.
             """)
         {
-            files, profile, flags, gains, seeds, making.Results, making.Workers,
+            files, profile, flags, gains, seeds, simulation.Results, simulation.Workers,
         };
         verb.SetAction(parsed =>
         {
             string[] data = parsed.GetRequiredValue(files);
             string name = Path.GetFileNameWithoutExtension(data[0]);
-            RunOptions options = making.Parse(parsed,
-                Path.Combine(parsed.GetRequiredValue(making.Results), $"{name}-fit.yaml"),
+            RunOptions options = simulation.Parse(parsed,
+                Path.Combine(parsed.GetRequiredValue(simulation.Results), $"{name}-fit.yaml"),
                 new Selection(null, null, null));
             using Interruption interruption = new();
             return new FitCommand(data, ProfileOf(parsed.GetRequiredValue(profile)),
@@ -85,21 +85,21 @@ internal static class FittingVerbs
         {
             Description = "Number of seeds (default: 3, or 8 with --flags, which a verdict needs).",
         };
-        SimulationOptions making = new();
+        SimulationOptions simulation = new();
         Command verb = new("relive", """
             Re-simulate a real network's history from its block headers, with other flags too.
             Infers which nodes were offline and which leaders were late, and writes a scenario file that you can
             edit and run. To print the timeline of a simulated run, use 'replay'.
             """)
         {
-            files, flags, profile, seeds, making.Results, making.Workers,
+            files, flags, profile, seeds, simulation.Results, simulation.Workers,
         };
         verb.SetAction(parsed =>
         {
             string[] data = parsed.GetRequiredValue(files);
-            string folder = parsed.GetRequiredValue(making.Results), given = parsed.GetRequiredValue(profile);
+            string folder = parsed.GetRequiredValue(simulation.Results), given = parsed.GetRequiredValue(profile);
             string name = Path.GetFileNameWithoutExtension(data[0]);
-            RunOptions options = making.Parse(
+            RunOptions options = simulation.Parse(
                 parsed, Path.Combine(folder, $"{name}-relived.yaml"), new Selection(null, null, null));
             string? other = parsed.GetValue(flags);
             if (other is not null) Flags.Shape.Check(new YamlScalar(new SourcePosition(flags.Name, 1, 1), other, true));

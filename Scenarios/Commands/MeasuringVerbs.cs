@@ -46,8 +46,8 @@ internal static class MeasuringVerbs
     public static Command Audit(TextWriter output, TextWriter error, int? columns)
     {
         Argument<string> file = new("FILE") { Description = "A scenario file with several hundred seeds." };
-        SelectionOptions which = new();
-        SimulationOptions making = new();
+        SelectionOptions filters = new();
+        SimulationOptions simulation = new();
         Option<string?> studies = new("--studies") { Description = "Studies to draw per scenario (default: 200)." };
         Option<string?> seeds = new("--seeds") { Description = "Seeds per study (default: 60)." };
         Command verb = new("audit", """
@@ -56,11 +56,11 @@ internal static class MeasuringVerbs
             the full sample as the reference. Exits with code 1 if a nominal coverage or error rate is not met.
             """)
         {
-            file, which.Scenario, which.Tag, studies, seeds, making.Results, making.Workers,
+            file, filters.Scenario, filters.Tag, studies, seeds, simulation.Results, simulation.Workers,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Parse(parsed, parsed.GetRequiredValue(file), which.Read(parsed));
+            RunOptions options = simulation.Parse(parsed, parsed.GetRequiredValue(file), filters.Read(parsed));
             using Interruption interruption = new();
             return new AuditCommand(options,
                 (int)CommandLine.Number("--studies", parsed.GetValue(studies), 1, 100_000, 200),
@@ -72,8 +72,8 @@ internal static class MeasuringVerbs
 
     public static Command Robustness(TextWriter output, TextWriter error, int? columns)
     {
-        SelectionOptions which = new();
-        SimulationOptions making = new();
+        SelectionOptions filters = new();
+        SimulationOptions simulation = new();
         JsonOutput json = new();
         Command verb = new("robustness", """
             Find each parameter set's worst case over all conditions and assumptions.
@@ -82,12 +82,12 @@ internal static class MeasuringVerbs
             assumptions by effect, use 'sensitivity'.
             """)
         {
-            which.File, which.Scenario, which.Tag, which.Seeds, making.Results, making.Workers, making.Details,
-            json.Option,
+            filters.File, filters.Scenario, filters.Tag, filters.Seeds, simulation.Results, simulation.Workers,
+            simulation.Details, json.Option,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Read(parsed, which);
+            RunOptions options = simulation.Read(parsed, filters);
             using Interruption interruption = new();
             return json.Run(parsed, options, output,
                 (requested, text) => new RobustnessCommand(requested, text, error, columns).Run(interruption.Token));
@@ -97,8 +97,8 @@ internal static class MeasuringVerbs
 
     public static Command Sensitivity(TextWriter output, TextWriter error, int? columns)
     {
-        SelectionOptions which = new();
-        SimulationOptions making = new();
+        SelectionOptions filters = new();
+        SimulationOptions simulation = new();
         JsonOutput json = new();
         Option<bool> estimate = new("--estimate")
         {
@@ -113,12 +113,12 @@ internal static class MeasuringVerbs
             parameter set, use 'robustness'.
             """)
         {
-            which.File, which.Scenario, which.Tag, which.Seeds, estimate, making.Results, making.Workers,
-            making.Details, json.Option,
+            filters.File, filters.Scenario, filters.Tag, filters.Seeds, estimate, simulation.Results,
+            simulation.Workers, simulation.Details, json.Option,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Read(parsed, which);
+            RunOptions options = simulation.Read(parsed, filters);
             using Interruption interruption = new();
             return json.Run(parsed, options, output, (requested, text) =>
                 new SensitivityCommand(requested, text, error, columns) { OnlyEstimates = parsed.GetValue(estimate) }

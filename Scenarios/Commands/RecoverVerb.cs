@@ -66,7 +66,7 @@ internal static class RecoverVerb
         {
             Description = "Seeds per simulated minimum view duration (default: 3).",
         };
-        SimulationOptions making = new();
+        SimulationOptions simulation = new();
         Command verb = new("recover", """
             Write a runbook for recovering from epoch fallback mode (EFM).
             Says what to submit, by when, and how to retry after a missed deadline or a rejection. Also says
@@ -75,7 +75,7 @@ internal static class RecoverVerb
             """)
         {
             snapshot, view, final, counter, at, targetEnd, duration, end, extensions, rate, after, profile, seeds,
-            making.Results, making.Workers,
+            simulation.Results, simulation.Workers,
         };
         verb.SetAction(parsed =>
         {
@@ -94,8 +94,8 @@ internal static class RecoverVerb
                 ViewTime = ViewTimeOf(parsed.GetValue(rate)),
                 AfterStaking = (ulong?)Whole(after, 1),
                 Seeds = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), 1, 1000, 3),
-            }.ToOrder();
-            RunOptions options = making.Parse(parsed, "recover.yaml", new Selection(null, null, null)) with
+            }.ToRequest();
+            RunOptions options = simulation.Parse(parsed, "recover.yaml", new Selection(null, null, null)) with
             {
                 ProgressOutput = progress ?? new ProgressOutput(TextWriter.Null, IsTerminal: false),
             };

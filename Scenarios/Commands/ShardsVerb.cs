@@ -16,10 +16,10 @@ internal static class ShardsVerb
 
     public static Command Create(TextWriter output, TextWriter error)
     {
-        Argument<string> what = new("WHAT") { Description = $"One of {string.Join(", ", Words)}." };
-        what.CompletionSources.Add(Words);
-        SelectionOptions which = new();
-        SimulationOptions making = new();
+        Argument<string> action = new("WHAT") { Description = $"One of {string.Join(", ", Words)}." };
+        action.CompletionSources.Add(Words);
+        SelectionOptions filters = new();
+        SimulationOptions simulation = new();
         Option<string?> parts = new("--parts")
         {
             Description = "Number of shards (default: about five minutes of work each, at least one run).",
@@ -35,24 +35,24 @@ internal static class ShardsVerb
               verify        Repeat some runs on this machine and compare the results.
             """)
         {
-            what, which.File, which.Scenario, which.Tag, which.Set, which.Seeds, parts, runs, making.Results,
-            making.Workers,
+            action, filters.File, filters.Scenario, filters.Tag, filters.Set, filters.Seeds, parts, runs,
+            simulation.Results, simulation.Workers,
         };
         verb.SetAction(parsed =>
         {
-            string wanted = parsed.GetRequiredValue(what);
+            string wanted = parsed.GetRequiredValue(action);
             if (!Words.Contains(wanted))
                 throw new ScenarioException($"shards: unknown action '{wanted}'; {Suggestions.Allowed(wanted, Words)}");
-            RunOptions options = making.Read(parsed, which);
+            RunOptions options = simulation.Read(parsed, filters);
             ShardedStudy study = new(options, parsed.GetValue(parts) is { } count
                 ? (int)CommandLine.Number(parts.Name, count, 1, Shard.Max, 0)
                 : null);
             if (wanted is Missing) return new ShardsCommand(options, study, output, error).Missing();
             if (wanted is Verify)
             {
-                int some = (int)CommandLine.Number(runs.Name, parsed.GetValue(runs), 1, int.MaxValue, 20);
+                int sampleSize = (int)CommandLine.Number(runs.Name, parsed.GetValue(runs), 1, int.MaxValue, 20);
                 return Interruption.Guard(error, cancel =>
-                    new ShardsCommand(options, study, output, error).Verify(some, cancel));
+                    new ShardsCommand(options, study, output, error).Verify(sampleSize, cancel));
             }
 
             PlanNotes.Print(study.Sample, error);

@@ -24,30 +24,33 @@ internal sealed class CandidateModels(
     KnownNetwork measured, int seeds, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
     /// <summary>Block intervals per simulated run.</summary>
-    public const int Length = 1_000;
+    public const int IntervalsPerRun = 1_000;
 
     private const int Warmup = 100;
 
     /// <summary>
     /// Views per run, with some to spare: the last blocks are not finalized when the run ends, and some views fail.
     /// </summary>
-    private const int Views = Warmup + Length + 20;
+    private const int Views = Warmup + IntervalsPerRun + 20;
+
+    /// <summary>Passed instead of the index of the varied assumption or parameter, to get the base model.</summary>
+    private const int NoneVaried = -1;
 
     private const string Heading = "# 'flowsim fit' overwrites this file. Copy it before you edit it.";
     private const string Assumed = "as-assumed";
-    private const string Varied = "other-parameters";
-    private const string Set = "measured";
+    private const string VariedScenario = "other-parameters";
+    private const string BaseSet = "measured";
     private const string NoOthers = "collection: 0, execution: 0, verification: 0, access: 0";
 
     /// <summary>Profile sections that do not affect consensus.</summary>
-    private static readonly string[] Beside = ["pipeline", "protocol"];
+    private static readonly string[] NonConsensusSections = ["pipeline", "protocol"];
 
     /// <summary>
     /// Varies a base model in one assumption or parameter at a time, and simulates the uncached runs.
     /// </summary>
     /// <param name="parameters">The nodes' parameters.</param>
-    /// <param name="held">The base model: the index of its choice for each assumption, then for each unknown parameter.
-    /// Missing entries are 0.</param>
+    /// <param name="baseChoices">The base model: the index of its choice for each assumption, then for each unknown
+    /// parameter. Missing entries are 0.</param>
     /// <param name="needsRuns">False if the models' settings suffice, without simulation.</param>
     /// <param name="cancel">Cancels; finished runs are kept.</param>
     /// <returns>
@@ -56,49 +59,53 @@ internal sealed class CandidateModels(
     /// </returns>
     /// <exception cref="ScenarioException">The profile has no assumptions to test.</exception>
     public (IReadOnlyList<UncertainAssumption> Assumptions, int Code) Simulate(YamlMapping profile,
-        NodeParameters parameters, IReadOnlyList<int> held, bool needsRuns, CancellationToken cancel)
+        NodeParameters parameters, IReadOnlyList<int> baseChoices, bool needsRuns, CancellationToken cancel)
     {
-        YamlMapping sections = WithoutBeside(profile);
-        if (sections.Find("assumed") is not YamlList { Items.Count: > 0 and var count })
+        YamlMapping sections = KeepConsensusSections(profile);
+        if (sections.Find("assumed") is not YamlList { Items.Count: > 0 and var assumptionCount })
             throw new ScenarioException("--profile: this profile has no assumption that these data could test; list "
                 + "alternatives for its network or processing times under 'assumed'");
         IReadOnlyList<UnknownParameter> unknown = parameters.Unknown;
-        int HeldOf(int parameter) => held.ElementAtOrDefault(count + parameter);
-        string SetOf(int parameter, int level) => level == HeldOf(parameter) ? Set
+        int BaseLevelOf(int parameter) => baseChoices.ElementAtOrDefault(assumptionCount + parameter);
+        string SetOf(int parameter, int level) => level == BaseLevelOf(parameter) ? BaseSet
             : FormattableString.Invariant($"{unknown[parameter].Key.ToLowerInvariant()}-{level}");
-        YamlMapping Values(int varied, int level) => parameters.OfCandidate(
-            [.. unknown.Select((parameter, i) => parameter.Levels[i == varied ? level : HeldOf(i)])]);
+        YamlMapping ParametersWith(int varied, int level) => parameters.OfCandidate(
+            [.. unknown.Select((parameter, i) => parameter.Levels[i == varied ? level : BaseLevelOf(i)])]);
         (string, YamlMapping)[] variants = !needsRuns ? [] : [.. unknown.SelectMany((parameter, i) => Enumerable
-            .Range(0, parameter.Levels.Count).Where(level => level != HeldOf(i))
-            .Select(level => (SetOf(i, level), Values(i, level))))];
-        ScenarioFile file = Written(options.File, sections, (Assumed, [(Set, Values(-1, 0))]), (Varied, variants));
+            .Range(0, parameter.Levels.Count).Where(level => level != BaseLevelOf(i))
+            .Select(level => (SetOf(i, level), ParametersWith(i, level))))];
+        ScenarioFile file = WriteAndLoad(options.File, sections, (Assumed, [(BaseSet, ParametersWith(NoneVaried, 0))]),
+            (VariedScenario, variants));
         IReadOnlyList<Assumption> assumed = file.Scenarios[0].Assumed;
+        // Choice 0 keeps an assumption as it is, and choice n takes its nth alternative.
         string VariantOf(int assumption, int choice) => ScenarioVariants.NameOf(assumed.Index()
             .Select(entry =>
-                (entry.Item, Candidate: entry.Index == assumption ? choice : held.ElementAtOrDefault(entry.Index)))
+                (entry.Item,
+                    Candidate: entry.Index == assumption ? choice : baseChoices.ElementAtOrDefault(entry.Index)))
             .Where(entry => entry.Candidate > 0)
             .Select(entry => (entry.Item.Name.Text, entry.Item.Instead[entry.Candidate - 1].Name.Text)));
         string NameOf(string scenario, int assumption, int choice) =>
             ScenarioVariants.NameIn(scenario, VariantOf(assumption, choice) is { Length: > 0 } name ? name : null);
         string[][] names = [.. assumed.Select((assumption, i) =>
             Enumerable.Range(0, assumption.Instead.Count + 1).Select(choice => NameOf(Assumed, i, choice)).ToArray())];
-        string center = NameOf(Assumed, -1, 0), varied = NameOf(Varied, -1, 0);
+        string baseScenario = NameOf(Assumed, NoneVaried, 0), varied = NameOf(VariedScenario, NoneVaried, 0);
         string[] wanted = [.. names.SelectMany(name => name).Concat(variants.Length > 0 ? [varied] : []).Distinct()];
-        file = ScenarioFile.Of(file.Files, others: [.. wanted.Where(name => name is not (Assumed or Varied))]);
-        (Dictionary<(string, string), Candidate> made, int code) = Make(file, options, wanted, needsRuns, cancel);
+        file = ScenarioFile.Of(file.Files, others: [.. wanted.Where(name => name is not (Assumed or VariedScenario))]);
+        (Dictionary<(string, string), Candidate> candidates, int code) =
+            BuildCandidates(file, options, wanted, needsRuns, cancel);
         return code != ExitCode.Ok ? ([], code) : (
         [
             .. assumed.Select((assumption, i) => new UncertainAssumption(assumption.Name.Text, assumption.Because,
-                [.. names[i].Select((name, choice) => made[(name, Set)] with
+                [.. names[i].Select((name, choice) => candidates[(name, BaseSet)] with
                 {
                     Name = choice == 0 ? Candidate.Assumed : assumption.Instead[choice - 1].Name.Text,
                 })],
-                held.ElementAtOrDefault(i), CostOf(assumption, sections))),
+                baseChoices.ElementAtOrDefault(i), FindVariedProcessingTime(assumption, sections))),
             .. unknown.Where(_ => needsRuns)
                 .Select((parameter, i) => new UncertainAssumption(parameter.Key, "it was not given",
                 [.. parameter.Levels.Select(
-                    (_, level) => made[(level == HeldOf(i) ? center : varied, SetOf(i, level))])],
-                HeldOf(i), null) { Parameter = parameter }),
+                    (_, level) => candidates[(level == BaseLevelOf(i) ? baseScenario : varied, SetOf(i, level))])],
+                BaseLevelOf(i), null) { Parameter = parameter }),
         ], code);
     }
 
@@ -106,48 +113,50 @@ internal sealed class CandidateModels(
     /// <returns>Null and one of <see cref="ExitCode"/> if runs are missing.</returns>
     public (Candidate? Runs, int Code) Check(YamlMapping profile, bool needsRuns, CancellationToken cancel)
     {
-        string path = CheckOf(options.File);
-        ScenarioFile file = Written(path, WithoutBeside(profile), (Assumed, [(Set, Yaml.Mapping())]));
-        (Dictionary<(string, string), Candidate> made, int code) =
-            Make(file, options with { File = path }, [Assumed], needsRuns, cancel);
-        return (code == ExitCode.Ok ? made[(Assumed, Set)] : null, code);
+        string path = CheckPathOf(options.File);
+        ScenarioFile file = WriteAndLoad(path, KeepConsensusSections(profile), (Assumed, [(BaseSet, Yaml.Mapping())]));
+        (Dictionary<(string, string), Candidate> candidates, int code) =
+            BuildCandidates(file, options with { File = path }, [Assumed], needsRuns, cancel);
+        return (code == ExitCode.Ok ? candidates[(Assumed, BaseSet)] : null, code);
     }
 
     /// <summary>
     /// Simulates the named scenarios if runs are needed, and returns their candidate models by scenario and set.
     /// </summary>
-    private (Dictionary<(string, string), Candidate> Made, int Code) Make(
-        ScenarioFile file, RunOptions how, string[] scenarios, bool needsRuns, CancellationToken cancel)
+    private (Dictionary<(string, string), Candidate> Candidates, int Code) BuildCandidates(
+        ScenarioFile file, RunOptions runOptions, string[] scenarios, bool needsRuns, CancellationToken cancel)
     {
         // Suppress the notes on the plan: they would be about files that the user did not write.
-        Batch batch = new(file, how, output, error, columns) { PrintsPage = false, IsContinued = true, Variants = [] };
+        Batch batch =
+            new(file, runOptions, output, error, columns) { PrintsPage = false, IsContinued = true, Variants = [] };
         PlannedRun[] chosen = [.. batch.Plan.Where(run => scenarios.Contains(run.Scenario.Name))];
-        Dictionary<(string, string), Candidate> made = [];
+        Dictionary<(string, string), Candidate> candidates = [];
         foreach (PlannedRun run in chosen)
-            made.TryAdd((run.Scenario.Name, run.Set.Name), new Candidate(run.Set.Name, run.Scenario, []));
-        if (!needsRuns) return (made, ExitCode.Ok);
-        foreach (ScenarioRuns on in batch.Simulate(chosen, cancel))
+            candidates.TryAdd((run.Scenario.Name, run.Set.Name), new Candidate(run.Set.Name, run.Scenario, []));
+        if (!needsRuns) return (candidates, ExitCode.Ok);
+        foreach (ScenarioRuns runs in batch.Simulate(chosen, cancel))
         {
-            foreach (IGrouping<string, Measurement> set in on.Completed.GroupBy(
+            foreach (IGrouping<string, Measurement> set in runs.Completed.GroupBy(
                 run => run.Run.Set.Name, run => run.Record.Measurement))
-                made[(on.Scenario.Name, set.Key)] = new Candidate(set.Key, on.Scenario, [.. set]);
+                candidates[(runs.Scenario.Name, set.Key)] = new Candidate(set.Key, runs.Scenario, [.. set]);
         }
 
-        return (made, batch.Finish());
+        return (candidates, batch.Finish());
     }
 
     /// <summary>The scenario files and profiles that a fit writes.</summary>
-    public static string[] FilesOf(string file) => [file, ProfileOf(file), CheckOf(file), ProfileOf(CheckOf(file))];
+    public static string[] FilesOf(string file) =>
+        [file, ProfilePathOf(file), CheckPathOf(file), ProfilePathOf(CheckPathOf(file))];
 
-    private static string CheckOf(string file) => Path.ChangeExtension(file, null) + "-check.yaml";
+    private static string CheckPathOf(string file) => Path.ChangeExtension(file, null) + "-check.yaml";
 
-    private static string ProfileOf(string file) => Path.ChangeExtension(file, null) + "-profile.yaml";
+    private static string ProfilePathOf(string file) => Path.ChangeExtension(file, null) + "-profile.yaml";
 
     /// <summary>Writes and loads a scenario file with its profile. Scenarios without sets are left out.</summary>
-    private ScenarioFile Written(string path, YamlMapping profile,
+    private ScenarioFile WriteAndLoad(string path, YamlMapping profile,
         params (string Name, (string Name, YamlMapping Parameters)[] Sets)[] scenarios)
     {
-        string profilePath = ProfileOf(path);
+        string profilePath = ProfilePathOf(path);
         long seconds = Math.Max(1, (long)Math.Round(Views * measured.ViewSeconds));
         NewFile.ReplaceText(profilePath, $"{Heading}\n{BlockText.Format(profile)}");
         StringBuilder text = new($"{Heading.TrimEnd('.')}; 'flowsim run' runs it.\nformat: 2\nscenarios:\n");
@@ -177,42 +186,43 @@ internal sealed class CandidateModels(
 
     /// <summary>Seconds between the blocks of a simulated run.</summary>
     public static double[] TimesOf(Measurement run) =>
-        [.. ViewRow.BetweenBlocks(run.Views.Rows.Where(view => view.View > Warmup)).Take(Length)];
+        [.. ViewRow.BetweenBlocks(run.Views.Rows.Where(view => view.View > Warmup)).Take(IntervalsPerRun)];
 
     /// <summary>
     /// The processing time that an assumption varies, with its median in each candidate model. Null unless all
     /// alternatives vary that one time and nothing else.
     /// </summary>
-    private static UncertainProcessingTime? CostOf(Assumption assumption, YamlMapping sections)
+    private static UncertainProcessingTime? FindVariedProcessingTime(Assumption assumption, YamlMapping sections)
     {
         YamlEntry?[] costs = [.. assumption.Instead.Select(other => other.Model.Entries is
             [{ Key.Text: "processing", Value: YamlMapping { Entries: [var only] } }] ? only : null)];
         if (costs[0] is not { Key.Text: var key } || costs.Any(cost => !YamlEdit.Is(cost?.Key, key))) return null;
-        YamlNode? now = (sections.Find("processing") as YamlMapping)?.Find(key)
+        YamlNode? assumedTime = (sections.Find("processing") as YamlMapping)?.Find(key)
             ?? sections.Find("calibration")?.Each.OfType<YamlMapping>()
                 .FirstOrDefault(mapping => YamlEdit.Is(mapping.Find("constant"), key))?.Find("cost");
-        return now is null ? null
-            : new UncertainProcessingTime([.. costs.Select(cost => cost!.Value).Prepend(now).Select(MedianOf)]);
+        return assumedTime is null ? null
+            : new UncertainProcessingTime([.. costs.Select(cost => cost!.Value).Prepend(assumedTime).Select(MedianOf)]);
     }
 
     private static double MedianOf(YamlNode cost) =>
         new SimDuration(Distributions.OfDurations.Read(cost).Body[Quantiles.Bins / 2]).TotalSeconds;
 
     /// <summary>Removes the sections that do not affect consensus, and the assumptions about them.</summary>
-    private static YamlMapping WithoutBeside(YamlMapping profile) => profile with
+    private static YamlMapping KeepConsensusSections(YamlMapping profile) => profile with
     {
-        Entries = [.. profile.Entries.Where(entry => !IsBeside(entry)).Select(entry => entry.Key.Text is "assumed"
-            ? entry with { Value = Within((YamlList)entry.Value) }
+        Entries = [.. profile.Entries.Where(entry => !IsNonConsensus(entry)).Select(entry => entry.Key.Text is "assumed"
+            ? entry with { Value = KeepConsensusAssumptions((YamlList)entry.Value) }
             : entry)],
     };
 
-    private static YamlList Within(YamlList assumed) => assumed with
+    private static YamlList KeepConsensusAssumptions(YamlList assumed) => assumed with
     {
         Items = [.. assumed.Items.Cast<YamlMapping>().Where(mapping =>
-            !((YamlList)mapping.Find("instead")!).Items.Cast<YamlMapping>().Any(other => other.Entries.Any(IsBeside)))],
+            !((YamlList)mapping.Find("instead")!).Items.Cast<YamlMapping>()
+                .Any(other => other.Entries.Any(IsNonConsensus)))],
     };
 
-    private static bool IsBeside(YamlEntry entry) => Beside.Contains(entry.Key.Text);
+    private static bool IsNonConsensus(YamlEntry entry) => NonConsensusSections.Contains(entry.Key.Text);
 }
 
 /// <summary>An uncertain assumption, with a candidate model for each alternative.</summary>

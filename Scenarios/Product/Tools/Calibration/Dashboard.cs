@@ -4,7 +4,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>What a network's Prometheus series say about its main chain.</summary>
+/// <summary>Estimates the main chain's view rate and the means of its controller gauges from a network's Prometheus
+/// series. It leaves out collection clusters, and nodes that are stuck or catching up.</summary>
 internal sealed class Dashboard
 {
     /// <summary>
@@ -14,7 +15,7 @@ internal sealed class Dashboard
     public const double MaxLost = 10;
 
     /// <summary>The fewest changes of a gauge from which its mean is estimated.</summary>
-    private const int Min = 5;
+    private const int MinChanges = 5;
 
     /// <summary>Nodes whose rates are within this share of each other agree.</summary>
     private const double SameRate = 0.05;
@@ -25,7 +26,7 @@ internal sealed class Dashboard
     /// A node that is far behind counts as catching up, rather than on another chain, if it takes less than this many
     /// seconds per view.
     /// </summary>
-    private const double CatchingUp = 0.1;
+    private const double CatchUpViewSeconds = 0.1;
 
     private static readonly Regex RoleName = new(
         @"\A(flow[-_])?(?<role>collection|consensus|execution|verification|access)",
@@ -44,10 +45,10 @@ internal sealed class Dashboard
     {
         this.use = use;
         metrics.ListOthers();
-        series = OfOneNetwork([.. metrics.Series.Where(IsMainChain).Where(HasTimes)], chain)
+        series = KeepOneNetwork([.. metrics.Series.Where(IsMainChain).Where(HasTimes)], chain)
             .ToLookup(metricSeries => metricSeries.Name);
-        Speed = SpeedOf(MetricSamples.View);
-        if (Speed is null && Change is null) Speed = SpeedOf(MetricSamples.Height);
+        Speed = EstimateSpeed(MetricSamples.View);
+        if (Speed is null && Change is null) Speed = EstimateSpeed(MetricSamples.Height);
         else if (Speed is not null && series[MetricSamples.Height].Any())
             use.Ignore(IgnoredAs.NotNeeded, MetricSamples.Height, $"{MetricSamples.Height}: views give the rate");
     }
@@ -74,7 +75,7 @@ internal sealed class Dashboard
                 use.Ignore(IgnoredAs.Disturbed, name, $"{name}: the view rate changed, so its mean is a mixture");
             else if (isDisturbed)
                 use.Ignore(IgnoredAs.Disturbed, name, $"{name}: over 1 % of views timed out, which shifts its mean");
-            else if (MeanOf(name) is var (mean, error))
+            else if (EstimateMean(name) is var (mean, error))
                 figures.Add(name is MetricSamples.Delay ? new DashboardFigure(PublicationDelays.Mean, mean, error)
                     : new DashboardFigure(ControllerLimits.Target, mean, error));
         }
@@ -112,7 +113,7 @@ internal sealed class Dashboard
         return series.Samples.Count >= 2;
     }
 
-    private IEnumerable<MetricSeries> OfOneNetwork(MetricSeries[] all, string? chain)
+    private IEnumerable<MetricSeries> KeepOneNetwork(MetricSeries[] all, string? chain)
     {
         foreach (string label in (string[])["chain", "network"])
         {
@@ -139,9 +140,9 @@ internal sealed class Dashboard
         }
     }
 
-    private ChainSpeed? SpeedOf(string name)
+    private ChainSpeed? EstimateSpeed(string name)
     {
-        List<ProgressGauge> moving = [];
+        List<ProgressGauge> advancing = [];
         foreach (ProgressGauge node in series[name].Select(metricSeries => new ProgressGauge(metricSeries)))
         {
             nodes[node.Series.Node] = node;
@@ -153,20 +154,22 @@ internal sealed class Dashboard
             else if (node.Speed.PerView is not (> 0.005 and < 60))
                 use.Ignore(IgnoredAs.Outlier, name + " unit", $"{node.Series}: no Flow network advances at this rate; "
                     + "check that its times are dates or Unix timestamps");
-            else moving.Add(node);
+            else advancing.Add(node);
         }
 
-        if (moving.Count == 0) return null;
-        DropFarBehind(name, moving);
-        if (HasChanged(name, moving)) return null;
+        if (advancing.Count == 0) return null;
+        DropFarBehind(name, advancing);
+        if (HasChanged(name, advancing)) return null;
         static bool Agree(ProgressGauge gauge, ProgressGauge other) =>
             Math.Abs(other.Speed!.PerView / gauge.Speed!.PerView - 1) <= SameRate;
-        (ProgressGauge Node, double Support)[] supported = [.. moving.Select(node =>
-            (node, moving.Where(other => Agree(node, other)).Sum(other => other.Speed!.Seconds)))];
-        double max = supported.Max(entry => entry.Support);
+        // A node's support is the total time covered by the series whose rates agree with its own.
+        (ProgressGauge Node, double Support)[] supported = [.. advancing.Select(node =>
+            (node, advancing.Where(other => Agree(node, other)).Sum(other => other.Speed!.Seconds)))];
+        double maxSupport = supported.Max(entry => entry.Support);
         // If no rate has a clear majority, trust the node that is furthest ahead: it is not catching up.
-        ProgressGauge best = supported.Where(entry => entry.Support > 0.75 * max).MaxBy(entry => entry.Node.Level).Node;
-        foreach (ProgressGauge node in moving)
+        ProgressGauge best = supported.Where(entry => entry.Support > 0.75 * maxSupport)
+            .MaxBy(entry => entry.Node.Level).Node;
+        foreach (ProgressGauge node in advancing)
         {
             if (!Agree(best, node))
             {
@@ -180,36 +183,39 @@ internal sealed class Dashboard
                     $"{node.Series}: {Words.Time(node.IdleSeconds)} of stalls, stale samples or catching up");
         }
 
-        ChainSpeed[] agreeing = [.. moving.Where(node => Agree(best, node)).Select(node => node.Speed!)];
-        double pace = agreeing.Sum(speed => speed.Seconds) / agreeing.Sum(speed => speed.Views);
+        ChainSpeed[] agreeing = [.. advancing.Where(node => Agree(best, node)).Select(node => node.Speed!)];
+        double viewTime = agreeing.Sum(speed => speed.Seconds) / agreeing.Sum(speed => speed.Views);
         ChainSpeed longest = agreeing.MaxBy(speed => speed.Views)!;
-        use.Use($"{name}: {agreeing.Length} series over {Words.Time(longest.Seconds)}, one step per {pace:0.000} s");
-        return longest with { Seconds = pace * longest.Views };
+        use.Use(
+            $"{name}: {agreeing.Length} series over {Words.Time(longest.Seconds)}, one step per {viewTime:0.000} s");
+        return longest with { Seconds = viewTime * longest.Views };
     }
 
     /// <summary>
     /// Removes series of another chain, and nodes that are far behind, before the majority view rate is chosen.
     /// </summary>
     /// <exception cref="ScenarioException">The labels do not tell which chain is the main chain.</exception>
-    private void DropFarBehind(string name, List<ProgressGauge> moving)
+    private void DropFarBehind(string name, List<ProgressGauge> advancing)
     {
-        ProgressGauge top = moving.MaxBy(node => node.Level)!;
+        ProgressGauge furthest = advancing.MaxBy(node => node.Level)!;
         // Series with equal chain labels are from one chain. For heights, equal network labels suffice: collection
         // clusters report views but not heights.
         string[] labels = name is MetricSamples.View ? ["chain"] : ["chain", "network"];
-        foreach (ProgressGauge node in moving.FindAll(node => node.IsFarBehind(top)))
+        foreach (ProgressGauge node in advancing.FindAll(node => node.IsFarBehind(furthest)))
         {
-            bool isSameChain = labels.Any(label => node.Series[label].Length > 0 && top.Series[label].Length > 0);
-            if (!isSameChain && node.Speed!.PerView >= CatchingUp)
-                throw new ScenarioException($"the metrics seem to be from several chains: {Last(top)}, but "
-                    + $"{Last(node)}; select the consensus nodes of one network in the query, as in "
+            bool isSameChain = labels.Any(label => node.Series[label].Length > 0 && furthest.Series[label].Length > 0);
+            if (!isSameChain && node.Speed!.PerView >= CatchUpViewSeconds)
+                throw new ScenarioException(
+                    $"the metrics seem to be from several chains: {DescribePosition(furthest)}, but "
+                    + $"{DescribePosition(node)}; select the consensus nodes of one network in the query, as in "
                     + $"{name}{{job=\"...\"}} or {{instance=~\"...\"}}");
-            moving.Remove(node);
+            advancing.Remove(node);
             outliers.Add(node.Series.Node);
-            use.Ignore(IgnoredAs.Outlier, name, $"{Last(node)}, far behind the other nodes; it is catching up");
+            use.Ignore(IgnoredAs.Outlier, name,
+                $"{DescribePosition(node)}, far behind the other nodes; it is catching up");
         }
 
-        static string Last(ProgressGauge node) => FormattableString.Invariant(
+        static string DescribePosition(ProgressGauge node) => FormattableString.Invariant(
             $"{node.Series} is at {node.Series.Samples.Max(sample => sample.Value):N0}");
     }
 
@@ -217,10 +223,10 @@ internal sealed class Dashboard
     /// Whether the rate changed on every node whose samples span the queried period. If so, there is no single view
     /// time.
     /// </summary>
-    private bool HasChanged(string name, List<ProgressGauge> moving)
+    private bool HasChanged(string name, List<ProgressGauge> advancing)
     {
-        ProgressGauge longest = moving.MaxBy(node => node.Seconds)!;
-        List<ProgressGauge> covering = moving.FindAll(node => node.Seconds >= 0.9 * longest.Seconds);
+        ProgressGauge longest = advancing.MaxBy(node => node.Seconds)!;
+        List<ProgressGauge> covering = advancing.FindAll(node => node.Seconds >= 0.9 * longest.Seconds);
         if (longest.Change is not { } change || covering.Exists(node => node.Change is null)) return false;
         Change = change;
         use.Ignore(IgnoredAs.Disturbed, name, $"{name}: the rate changed "
@@ -233,7 +239,7 @@ internal sealed class Dashboard
     /// <summary>
     /// A series' samples from while its node took part in consensus, judged by the node's progress gauge.
     /// </summary>
-    private MetricSample[] Live(MetricSeries series)
+    private MetricSample[] SelectLiveSamples(MetricSeries series)
     {
         if (outliers.Contains(series.Node)) return [];
         if (nodes.TryGetValue(series.Node, out ProgressGauge? node))
@@ -245,7 +251,7 @@ internal sealed class Dashboard
     private double TimeoutsPerThousand(double viewSeconds)
     {
         (double count, double seconds) = (0, 0);
-        foreach (MetricSample[] samples in series[MetricSamples.Timeouts].Select(Live))
+        foreach (MetricSample[] samples in series[MetricSamples.Timeouts].Select(SelectLiveSamples))
         {
             foreach ((MetricSample from, MetricSample to) in samples.Zip(samples.Skip(1)))
             {
@@ -261,34 +267,34 @@ internal sealed class Dashboard
     }
 
     /// <summary>The mean of a gauge over time, and its standard error.</summary>
-    private (double Mean, double Error)? MeanOf(string name)
+    private (double Mean, double Error)? EstimateMean(string name)
     {
-        const double Longest = 600;
+        const double MaxSeconds = 600;
         List<double> values = [];
         List<int> changes = [];
         foreach (MetricSeries metricSeries in series[name])
         {
             // Both gauges read 0 after a restart. Drop zeros of the target duration, but keep those of the publication
             // delay, which can really be 0.
-            double[] own = [.. Live(metricSeries).Select(sample => sample.Value)
-                .Where(value => value < Longest && (name is MetricSamples.Delay ? value >= 0 : value > 0))];
-            int last = Array.FindLastIndex(own, value => value != own[^1]) + 1;
-            if (last == 0)
+            double[] readings = [.. SelectLiveSamples(metricSeries).Select(sample => sample.Value)
+                .Where(value => value < MaxSeconds && (name is MetricSamples.Delay ? value >= 0 : value > 0))];
+            int lastChange = Array.FindLastIndex(readings, value => value != readings[^1]) + 1;
+            if (lastChange == 0)
             {
                 use.Ignore(IgnoredAs.StuckNode, name, $"{metricSeries}: never changes while the node is live");
                 continue;
             }
 
             // Without the node's view gauge, only repeated values at the series' end can be recognized as stale.
-            if (!nodes.ContainsKey(metricSeries.Node)) own = own[..(last + 1)];
-            values.AddRange(own);
-            changes.Add(own.Where((value, i) => i == 0 || value != own[i - 1]).Count());
+            if (!nodes.ContainsKey(metricSeries.Node)) readings = readings[..(lastChange + 1)];
+            values.AddRange(readings);
+            changes.Add(readings.Where((value, i) => i == 0 || value != readings[i - 1]).Count());
         }
 
         // Count the independent samples. Each leader has its own publication delay, so the nodes' counts add up. For
         // target durations take the largest count, as all controllers see the same blocks.
         int independent = name is MetricSamples.Delay ? changes.Sum() : changes.DefaultIfEmpty().Max();
-        if (independent < Min)
+        if (independent < MinChanges)
         {
             if (changes.Count > 0) use.Ignore(IgnoredAs.TooFew, name, $"{name}: too few values; {RangeQuery}");
             return null;

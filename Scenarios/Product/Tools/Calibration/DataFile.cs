@@ -9,18 +9,18 @@ namespace FlowSim.Scenarios.Calibration;
 /// </remarks>
 internal sealed class DataFile
 {
-    private const int Block = 64 * 1024;
+    private const int HeadBytes = 64 * 1024;
 
-    private readonly Peeked bytes;
+    private readonly PeekableStream bytes;
     private readonly Encoding encoding;
 
     /// <summary>Opens a stream of text, which may be in gzip.</summary>
     /// <exception cref="ScenarioException">It is not text.</exception>
     public DataFile(string name, Stream source, CancellationToken cancel = default)
     {
-        bytes = new Peeked(source, cancel);
+        bytes = new PeekableStream(source, cancel);
         if (bytes.Head.Span is [0x1F, 0x8B, ..])
-            bytes = new Peeked(new GZipStream(bytes, CompressionMode.Decompress), cancel);
+            bytes = new PeekableStream(new GZipStream(bytes, CompressionMode.Decompress), cancel);
         using StreamReader head = new(new MemoryStream(bytes.Head.ToArray()));
         (Name, Head, encoding) = (name, head.ReadToEnd(), head.CurrentEncoding);
         // A crash can leave NULs at the end of a log.
@@ -42,7 +42,7 @@ internal sealed class DataFile
 
     public IEnumerable<string> Lines()
     {
-        using StreamReader reader = new(bytes, bufferSize: Block);
+        using StreamReader reader = new(bytes, bufferSize: HeadBytes);
         while (reader.ReadLine() is { } line)
         {
             EndsWithinLine = reader.EndOfStream && !bytes.EndsInLineBreak;
@@ -51,16 +51,16 @@ internal sealed class DataFile
     }
 
     /// <summary>A stream whose first bytes can be inspected before they are read, and its last ones after.</summary>
-    private sealed class Peeked : Stream
+    private sealed class PeekableStream : Stream
     {
         private readonly Stream rest;
         private readonly CancellationToken cancel;
 
-        public Peeked(Stream stream, CancellationToken cancel)
+        public PeekableStream(Stream stream, CancellationToken cancel)
         {
             (rest, this.cancel) = (stream, cancel);
-            byte[] head = new byte[Block];
-            Head = head.AsMemory(0, stream.ReadAtLeast(head, Block, throwOnEndOfStream: false));
+            byte[] head = new byte[HeadBytes];
+            Head = head.AsMemory(0, stream.ReadAtLeast(head, HeadBytes, throwOnEndOfStream: false));
         }
 
         public ReadOnlyMemory<byte> Head { get; private set; }

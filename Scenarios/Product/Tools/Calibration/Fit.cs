@@ -10,20 +10,20 @@ internal sealed class Fit
 {
     /// <summary>The increase in chi-square that rejects a choice: 3.5 standard deviations. Among about thirty tested
     /// choices, a true one is rarely rejected.</summary>
-    private const double Clear = 12;
+    private const double RejectionThreshold = 12;
 
     /// <summary>The chi-square threshold of a 95 % confidence interval.</summary>
-    private const double Likely = 3.84;
+    private const double IntervalThreshold = 3.84;
 
     /// <summary>
     /// The misfit (chi-square per statistic) above which no model resembles the network, and no verdict is given.
     /// </summary>
-    private const double Strange = 3;
+    private const double MaxMisfit = 3;
 
     private readonly Mixture mixture;
     private readonly IReadOnlyList<IObservation> observations;
     private readonly Covariance[] covariances;
-    private readonly double[] data;
+    private readonly double[] measuredShift;
     private readonly FittedMixture nearest;
 
     /// <summary>Fits the models to the measurements.</summary>
@@ -36,19 +36,21 @@ internal sealed class Fit
             [Held, .. assumptions.SelectMany(uncertain => uncertain.Choices.Where((_, i) => i != uncertain.Held))];
         this.observations = observations;
         covariances = [.. observations.Select(observation => observation.CovarianceOf(choices, Held))];
-        double[][] middle = [.. observations.Select(observation => observation.Predict(Held))];
-        double[] Apart(Func<IObservation, double[]> figures) => [.. observations.SelectMany((observation, i) =>
-            covariances[i].Scaled([.. figures(observation).Zip(middle[i], (value, other) => value - other)]))];
+        double[][] basePredictions = [.. observations.Select(observation => observation.Predict(Held))];
+        double[] DifferenceFromBase(Func<IObservation, double[]> statistics) =>
+            [.. observations.SelectMany((observation, i) => covariances[i].Whiten(
+                [.. statistics(observation).Zip(basePredictions[i], (value, other) => value - other)]))];
         mixture = new Mixture([.. assumptions.Select(uncertain =>
-            uncertain.Choices.Select(choice => Apart(observation => observation.Predict(choice))).ToArray())]);
-        data = Apart(observation => observation.Measured);
-        nearest = mixture.Nearest(data);
-        Misfit = nearest.Distance / data.Length;
-        Indication[] all = [.. assumptions.Select(Judged)];
+            uncertain.Choices.Select(choice => DifferenceFromBase(observation => observation.Predict(choice)))
+                .ToArray())]);
+        measuredShift = DifferenceFromBase(observation => observation.Measured);
+        nearest = mixture.Nearest(measuredShift);
+        Misfit = nearest.Distance / measuredShift.Length;
+        Indication[] all = [.. assumptions.Select(TestAssumption)];
         Findings = [.. all.Where(indication => indication.Assumption.Parameter is null)];
         Parameters = [.. all.Where(indication => indication.Assumption.Parameter is not null)];
         Figures = [.. observations.SelectMany((observation, i) => observation.Names.Select((name, figure) =>
-            (name, observation.Measured[figure], middle[i][figure])))];
+            (name, observation.Measured[figure], basePredictions[i][figure])))];
     }
 
     /// <summary>The best model's chi-square per statistic, relative to sampling and model error. Up to 1 is a good
@@ -56,7 +58,7 @@ internal sealed class Fit
     public double Misfit { get; }
 
     /// <summary>Whether no model fits, or the verdicts were withdrawn.</summary>
-    public bool IsStrange => Misfit > Strange || IsWithdrawn;
+    public bool MatchesNoModel => Misfit > MaxMisfit || IsWithdrawn;
 
     public bool IsWithdrawn { get; private set; }
 
@@ -79,8 +81,8 @@ internal sealed class Fit
     /// </summary>
     public static Fit Of(IReadOnlyList<Fit> rounds)
     {
-        double good = Math.Max(1, rounds.Min(round => round.Misfit));
-        Fit[] fitting = [.. rounds.Where(round => round.Misfit <= good)];
+        double misfitLimit = Math.Max(1, rounds.Min(round => round.Misfit));
+        Fit[] fitting = [.. rounds.Where(round => round.Misfit <= misfitLimit)];
         Fit best = fitting[^1];
         best.Findings = [.. best.Findings.Select((finding, i) => finding with
         {
@@ -103,52 +105,57 @@ internal sealed class Fit
 
     /// <summary>Compares one more model with the data.</summary>
     public ProfileCheck Check(Candidate model, double viewSeconds) => new(
-        observations.SelectMany((observation, i) => covariances[i].Scaled(
+        observations.SelectMany((observation, i) => covariances[i].Whiten(
             [.. observation.Measured.Zip(observation.Predict(model), (value, other) => value - other)]))
                 .Sum(gap => gap * gap),
-        data.Length, viewSeconds,
+        measuredShift.Length, viewSeconds,
         model.Runs.SelectMany(CandidateModels.TimesOf).Average(seconds => (double?)seconds));
 
-    private Indication Judged(UncertainAssumption uncertain, int assumption) => new(uncertain,
-        [.. uncertain.Choices.Select((_, choice) => Off(assumption, Unit(uncertain, choice)) / Clear)],
+    private Indication TestAssumption(UncertainAssumption uncertain, int assumption) => new(uncertain,
+        [.. uncertain.Choices.Select((_, choice) =>
+            ComputeEvidence(assumption, WeightsOfSingleChoice(uncertain, choice)) / RejectionThreshold)],
         nearest.Weights[assumption])
     {
-        Range = RangeOf(uncertain, assumption),
+        Range = EstimateRange(uncertain, assumption),
     };
 
     /// <summary>
     /// The evidence against the given weights of an assumption's choices: how much the best fit's chi-square rises if
     /// those weights are imposed.
     /// </summary>
-    private double Off(int assumption, double[] weights) => IsStrange ? 0
-        : (mixture.Nearest(data, (assumption, weights)).Distance - nearest.Distance) / Math.Max(1, Misfit);
+    private double ComputeEvidence(int assumption, double[] weights) => MatchesNoModel ? 0
+        : (mixture.Nearest(measuredShift, (assumption, weights)).Distance - nearest.Distance) / Math.Max(1, Misfit);
 
     /// <summary>The confidence interval and best estimate of a processing time. Null if the model fits poorly, as the
     /// estimate would absorb the misfit.</summary>
-    private CostRange? RangeOf(UncertainAssumption uncertain, int assumption)
+    private CostRange? EstimateRange(UncertainAssumption uncertain, int assumption)
     {
         const int Steps = 10;
         if (uncertain.Cost is not { Medians: var medians } || Misfit > 1) return null;
-        int[] rising = [.. Enumerable.Range(0, medians.Count).OrderBy(choice => medians[choice])];
-        List<(double Median, double Off)> tried = [];
-        for (int step = 0; step <= Steps * (rising.Length - 1); step++)
+        int[] byMedian = [.. Enumerable.Range(0, medians.Count).OrderBy(choice => medians[choice])];
+        List<(double Median, double Evidence)> tried = [];
+        for (int step = 0; step <= Steps * (byMedian.Length - 1); step++)
         {
-            (int from, int to) = (rising[step / Steps], rising[Math.Min(step / Steps + 1, rising.Length - 1)]);
-            double part = step % Steps / (double)Steps;
+            (int from, int to) = (byMedian[step / Steps], byMedian[Math.Min(step / Steps + 1, byMedian.Length - 1)]);
+            double fraction = step % Steps / (double)Steps;
             double[] weights = new double[medians.Count];
-            weights[from] += 1 - part;
-            weights[to] += part;
-            tried.Add((medians[from] + part * (medians[to] - medians[from]), Off(assumption, weights)));
+            weights[from] += 1 - fraction;
+            weights[to] += fraction;
+            tried.Add((medians[from] + fraction * (medians[to] - medians[from]), ComputeEvidence(assumption, weights)));
         }
 
-        double[] likely = [.. tried.Where(entry => entry.Off <= Likely).Select(entry => entry.Median)];
+        double[] inInterval =
+            [.. tried.Where(entry => entry.Evidence <= IntervalThreshold).Select(entry => entry.Median)];
+        if (inInterval.Length == 0) return null;
+
+        bool reachesLowest = inInterval[0] == tried[0].Median, reachesHighest = inInterval[^1] == tried[^1].Median;
         // An interval that spans the whole simulated range is uninformative.
-        return likely.Length == 0 || (likely[0] == tried[0].Median && likely[^1] == tried[^1].Median) ? null
-            : new CostRange(likely[0] == tried[0].Median ? null : likely[0], tried.MinBy(entry => entry.Off).Median,
-                likely[^1] == tried[^1].Median ? null : likely[^1]);
+        if (reachesLowest && reachesHighest) return null;
+        return new CostRange(reachesLowest ? null : inInterval[0], tried.MinBy(entry => entry.Evidence).Median,
+            reachesHighest ? null : inInterval[^1]);
     }
 
-    private static double[] Unit(UncertainAssumption uncertain, int choice) =>
+    private static double[] WeightsOfSingleChoice(UncertainAssumption uncertain, int choice) =>
         [.. uncertain.Choices.Select((_, i) => i == choice ? 1.0 : 0)];
 }
 
@@ -166,7 +173,8 @@ internal enum AssumptionVerdict
 }
 
 /// <summary>The test result for an assumption and its alternatives.</summary>
-/// <param name="Against">The evidence against each choice; above 1 rejects it.</param>
+/// <param name="Against">The evidence against each choice; above 1 rejects it. Choice 0 is the assumption
+/// itself.</param>
 /// <param name="Weights">Each choice's weight in the best model.</param>
 internal sealed record Indication(UncertainAssumption Assumption, IReadOnlyList<double> Against,
     IReadOnlyList<double> Weights)
@@ -177,20 +185,21 @@ internal sealed record Indication(UncertainAssumption Assumption, IReadOnlyList<
     /// <summary>The candidate models that the data reject.</summary>
     public IReadOnlyList<Candidate> Out => [.. Assumption.Choices.Where((_, i) => Against[i] > 1)];
 
-    public AssumptionVerdict Verdict => Against[0] > 1 ? AssumptionVerdict.Contradicted : Left.Count == 1
-        ? AssumptionVerdict.Settled : AssumptionVerdict.Open;
+    public AssumptionVerdict Verdict => Against[0] > 1 ? AssumptionVerdict.Contradicted
+        : Left.Count == 1 ? AssumptionVerdict.Settled
+        : AssumptionVerdict.Open;
 
     /// <summary>
     /// The index of this assumption's value in the next round's base model: the current value or, if that is rejected,
     /// the best-fitting one.
     /// </summary>
-    public int ToHold => Against[Assumption.Held] <= 1 ? Assumption.Held : Best;
+    public int NextBaseChoice => Against[Assumption.Held] <= 1 ? Assumption.Held : Best;
 
     /// <summary>
     /// The index of this assumption's value in the fitted profile: the original value or, if that is rejected, the
     /// best-fitting one.
     /// </summary>
-    public int InProfile => Against[0] <= 1 ? 0 : Best;
+    public int ChoiceInProfile => Against[0] <= 1 ? 0 : Best;
 
     private int Best => Against.Index().MinBy(entry => entry.Item).Index;
 
@@ -219,59 +228,60 @@ internal sealed class Mixture(double[][][] shifts)
 
     /// <summary>The least-squares fit.</summary>
     /// <param name="measured">The measured statistics minus those of the base model.</param>
-    /// <param name="held">An assumption whose weights are fixed.</param>
-    public FittedMixture Nearest(double[] measured, (int Assumption, double[] Weights)? held = null)
+    /// <param name="fixedWeights">An assumption whose weights are fixed.</param>
+    public FittedMixture Nearest(double[] measured, (int Assumption, double[] Weights)? fixedWeights = null)
     {
-        double[] left = [.. measured];
+        double[] residual = [.. measured];
         double[][] weights = [.. shifts.Select(choices => new double[choices.Length])];
         for (int a = 0; a < shifts.Length; a++)
         {
-            if (held?.Assumption == a) weights[a] = [.. held.Value.Weights];
+            if (fixedWeights?.Assumption == a) weights[a] = [.. fixedWeights.Value.Weights];
             else weights[a][0] = 1;
-            for (int choice = 0; choice < shifts[a].Length; choice++) Move(left, shifts[a][choice], weights[a][choice]);
+            for (int choice = 0; choice < shifts[a].Length; choice++)
+                Subtract(residual, shifts[a][choice], weights[a][choice]);
         }
 
-        double distance = Product(left, left);
+        double distance = DotProduct(residual, residual);
         for (int round = 0; round < MaxRounds; round++)
         {
             for (int a = 0; a < shifts.Length; a++)
             {
-                if (held?.Assumption != a) Improve(left, shifts[a], weights[a]);
+                if (fixedWeights?.Assumption != a) Improve(residual, shifts[a], weights[a]);
             }
 
-            double now = Product(left, left);
-            if (distance - now <= Negligible * (1 + distance)) return new FittedMixture(now, weights);
-            distance = now;
+            double newDistance = DotProduct(residual, residual);
+            if (distance - newDistance <= Negligible * (1 + distance)) return new FittedMixture(newDistance, weights);
+            distance = newDistance;
         }
 
         return new FittedMixture(distance, weights);
     }
 
-    private static void Improve(double[] left, double[][] choices, double[] weights)
+    private static void Improve(double[] residual, double[][] choices, double[] weights)
     {
-        double[] way = new double[left.Length];
+        double[] direction = new double[residual.Length];
         for (int from = 0; from < choices.Length; from++)
         {
             for (int to = 0; to < choices.Length; to++)
             {
                 if (from == to || weights[from] == 0) continue;
-                for (int i = 0; i < way.Length; i++) way[i] = choices[to][i] - choices[from][i];
-                double length = Product(way, way);
-                double step = length > 0 ? Math.Min(weights[from], Product(left, way) / length) : 0;
+                for (int i = 0; i < direction.Length; i++) direction[i] = choices[to][i] - choices[from][i];
+                double length = DotProduct(direction, direction);
+                double step = length > 0 ? Math.Min(weights[from], DotProduct(residual, direction) / length) : 0;
                 if (step <= 0) continue;
                 weights[from] -= step;
                 weights[to] += step;
-                Move(left, way, step);
+                Subtract(residual, direction, step);
             }
         }
     }
 
-    private static void Move(double[] left, double[] way, double step)
+    private static void Subtract(double[] residual, double[] direction, double step)
     {
-        for (int i = 0; i < left.Length; i++) left[i] -= step * way[i];
+        for (int i = 0; i < residual.Length; i++) residual[i] -= step * direction[i];
     }
 
-    private static double Product(double[] values, double[] other)
+    private static double DotProduct(double[] values, double[] other)
     {
         double sum = 0;
         for (int i = 0; i < values.Length; i++) sum += values[i] * other[i];
@@ -291,48 +301,49 @@ internal sealed class Covariance
     private readonly double[][] factor;
 
     /// <param name="models">For each model, the statistics of several windows.</param>
-    /// <param name="part">The variance of a difference of means, relative to one window's.</param>
-    /// <param name="limits">The model error of each statistic.</param>
-    public Covariance(IReadOnlyList<double[][]> models, double part, IReadOnlyList<double> limits)
+    /// <param name="varianceFactor">The variance of a difference of means, relative to one window's.</param>
+    /// <param name="modelErrors">The model error of each statistic.</param>
+    public Covariance(IReadOnlyList<double[][]> models, double varianceFactor, IReadOnlyList<double> modelErrors)
     {
-        int figures = models[0][0].Length;
-        double[][] covariance = [.. Enumerable.Range(0, figures).Select(_ => new double[figures])];
-        double free = models.Sum(stretches => stretches.Length - 1);
-        foreach (double[][] stretches in models)
+        int statistics = models[0][0].Length;
+        double[][] covariance = [.. Enumerable.Range(0, statistics).Select(_ => new double[statistics])];
+        double degreesOfFreedom = models.Sum(windows => windows.Length - 1);
+        foreach (double[][] windows in models)
         {
-            double[] mean = BlockIntervalStatistics.Mean(stretches);
-            foreach (double[] stretch in stretches)
+            double[] mean = BlockIntervalStatistics.Mean(windows);
+            foreach (double[] window in windows)
             {
-                for (int i = 0; i < figures; i++)
+                for (int i = 0; i < statistics; i++)
                 {
                     for (int j = 0; j <= i; j++)
-                        covariance[i][j] += (stretch[i] - mean[i]) * (stretch[j] - mean[j]) / free * part;
+                        covariance[i][j] +=
+                            (window[i] - mean[i]) * (window[j] - mean[j]) / degreesOfFreedom * varianceFactor;
                 }
             }
         }
 
-        for (int i = 0; i < figures; i++) covariance[i][i] += limits[i] * limits[i];
+        for (int i = 0; i < statistics; i++) covariance[i][i] += modelErrors[i] * modelErrors[i];
         factor = covariance;
-        for (int i = 0; i < figures; i++)
+        for (int i = 0; i < statistics; i++)
         {
             for (int j = 0; j <= i; j++)
             {
-                double left = covariance[i][j];
-                for (int k = 0; k < j; k++) left -= factor[i][k] * factor[j][k];
-                factor[i][j] = i == j ? Math.Sqrt(left) : left / factor[j][j];
+                double residual = covariance[i][j];
+                for (int k = 0; k < j; k++) residual -= factor[i][k] * factor[j][k];
+                factor[i][j] = i == j ? Math.Sqrt(residual) : residual / factor[j][j];
             }
         }
     }
 
     /// <summary>Whitens a difference: the result's sum of squares is the squared Mahalanobis distance.</summary>
-    public double[] Scaled(double[] difference)
+    public double[] Whiten(double[] difference)
     {
         double[] scaled = new double[difference.Length];
         for (int i = 0; i < scaled.Length; i++)
         {
-            double left = difference[i];
-            for (int k = 0; k < i; k++) left -= factor[i][k] * scaled[k];
-            scaled[i] = left / factor[i][i];
+            double residual = difference[i];
+            for (int k = 0; k < i; k++) residual -= factor[i][k] * scaled[k];
+            scaled[i] = residual / factor[i][i];
         }
 
         return scaled;

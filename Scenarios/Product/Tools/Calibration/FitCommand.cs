@@ -60,17 +60,18 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
             return ExitCode.Ok;
         }
 
-        var from = (YamlMapping)YamlText.Parse(profile);
+        var startYaml = (YamlMapping)YamlText.Parse(profile);
         CandidateModels models = new(known, seeds, options, output, error, columns);
         (Fit? fit, int code) = observations.Count == 0 ? (null, ExitCode.Ok)
-            : Closest(observations, models, from, parameters, cancel);
+            : FitInRounds(observations, models, startYaml, parameters, cancel);
         if (code != ExitCode.Ok) return code;
         string source = string.Join(", ", files.Select(Path.GetFileName));
-        FittedProfile fitted = new(from, path, source, known, fit);
+        FittedProfile fitted = new(startYaml, path, source, known, fit);
         (double[] values, ProfileCheck? check) = (parameters.Plausible, null);
         code = CheckProfile();
+        // If the fitted profile misses the data, its verdicts are withdrawn, and the profile without them is checked.
         if (code == ExitCode.Ok && check is { IsReproduced: false }
-            && fit is { Parameters.Count: > 0, IsStrange: false })
+            && fit is { Parameters.Count: > 0, MatchesNoModel: false })
         {
             fit.Withdraw();
             check = null;
@@ -89,20 +90,20 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
 
         int CheckProfile()
         {
-            foreach (double[] attempt in Attempts(fit, parameters))
+            foreach (double[] attempt in ListAttempts(fit, parameters))
             {
-                ProfileCheck here = new(null, 0, known.ViewSeconds, null) { IsDisturbed = data.Steady.IsDisturbed };
-                if (fit is not null && !here.IsDisturbed)
+                ProfileCheck result = new(null, 0, known.ViewSeconds, null) { IsDisturbed = data.Steady.IsDisturbed };
+                if (fit is not null && !result.IsDisturbed)
                 {
                     (Candidate? runs, int failure) = models.Check(fitted.Build(parameters.OfProfile(attempt)),
-                        known.HasOwnPace || observations.Any(observation => observation.NeedsRuns), cancel);
+                        known.DiffersFromProfile || observations.Any(observation => observation.NeedsRuns), cancel);
                     if (runs is null) return failure;
-                    here = fit.Check(runs, known.ViewSeconds);
+                    result = fit.Check(runs, known.ViewSeconds);
                 }
 
-                if (check is null || here.IsReproduced || here.Distance < check.Distance)
-                    (values, check) = (attempt, here);
-                if (here.IsReproduced) break;
+                if (check is null || result.IsReproduced || result.Distance < check.Distance)
+                    (values, check) = (attempt, result);
+                if (result.IsReproduced) break;
             }
 
             return ExitCode.Ok;
@@ -113,9 +114,9 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
     /// The values of the unknown flags and gains to try in the fitted profile. The first attempt uses estimates only
     /// where the data reject the most plausible value; the second uses estimates for all.
     /// </summary>
-    private static IEnumerable<double[]> Attempts(Fit? fit, NodeParameters parameters)
+    private static IEnumerable<double[]> ListAttempts(Fit? fit, NodeParameters parameters)
     {
-        if (fit is not { Parameters.Count: > 0, IsStrange: false }) return [parameters.Plausible];
+        if (fit is not { Parameters.Count: > 0, MatchesNoModel: false }) return [parameters.Plausible];
         double[] estimates = [.. fit.Parameters.Select(indication => Math.Round(
             indication.Assumption.Parameter!.Levels.Zip(indication.Weights, (level, weight) => level * weight).Sum(),
             2))];
@@ -128,19 +129,20 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
     /// Fits in rounds, starting from the profile's model. If the data reject one of its values, the next round starts
     /// from the closest model, as effects are additive only near the base model.
     /// </summary>
-    private static (Fit? Fit, int Code) Closest(IReadOnlyList<IObservation> observations, CandidateModels models,
+    private static (Fit? Fit, int Code) FitInRounds(IReadOnlyList<IObservation> observations, CandidateModels models,
         YamlMapping profile, NodeParameters parameters, CancellationToken cancel)
     {
         List<Fit> fits = [];
-        List<int[]> held = [[]];
-        for (int round = 0; round < MaxRounds && held.Count > round; round++)
+        List<int[]> baseModels = [[]];
+        for (int round = 0; round < MaxRounds && baseModels.Count > round; round++)
         {
             (IReadOnlyList<UncertainAssumption> assumptions, int code) = models.Simulate(
-                profile, parameters, held[round], observations.Any(observation => observation.NeedsRuns), cancel);
+                profile, parameters, baseModels[round], observations.Any(observation => observation.NeedsRuns), cancel);
             if (code != ExitCode.Ok) return (null, code);
             fits.Add(new Fit(observations, assumptions));
-            int[] next = [.. fits[^1].Findings.Concat(fits[^1].Parameters).Select(finding => finding.ToHold)];
-            if (next.Any(choice => choice > 0) && !held.Exists(before => before.SequenceEqual(next))) held.Add(next);
+            int[] next = [.. fits[^1].Findings.Concat(fits[^1].Parameters).Select(finding => finding.NextBaseChoice)];
+            if (next.Any(choice => choice > 0) && !baseModels.Exists(before => before.SequenceEqual(next)))
+                baseModels.Add(next);
         }
 
         return (Fit.Of(fits), ExitCode.Ok);

@@ -53,13 +53,13 @@ internal sealed record KnownNetwork(double ViewSeconds, string ViewFrom, int Lea
     /// The largest drift from the schedule, in seconds, that the block-time controllers allow at the ends of the
     /// measured period. A larger drift means that the network's target view time is not the profile's.
     /// </summary>
-    private const double OffPlan = 3;
+    private const double MaxDriftSeconds = 3;
 
     /// <summary>The measured view rate; null if the data have none.</summary>
     public ChainSpeed? Speed { get; private init; }
 
     /// <summary>Whether the measured view time differs from the profile's.</summary>
-    public bool HasOwnPace { get; private init; }
+    public bool DiffersFromProfile { get; private init; }
 
     /// <summary>
     /// Reads the view time and node count from the data, and uses the profile's values where the data lack them.
@@ -68,8 +68,9 @@ internal sealed record KnownNetwork(double ViewSeconds, string ViewFrom, int Lea
     public static KnownNetwork Of(MeasuredData data, Profile profile)
     {
         ObservedChain chain = data.Chain;
-        double planned = (double)EpochFormat.Section.Read(profile.Model.Find(ModelFormat.Epoch.Key)!).TargetViewTime;
-        int assumed = NodesFormat.Shape.Read(profile.Model.Find(ModelFormat.Nodes.Key)!).Counts
+        double profileViewSeconds = (double)EpochFormat.Section.Read(profile.Model.Find(ModelFormat.Epoch.Key)!)
+            .TargetViewTime;
+        int profileNodes = NodesFormat.Shape.Read(profile.Model.Find(ModelFormat.Nodes.Key)!).Counts
             .FirstOrDefault(count => count.Role == Role.Consensus).Count;
         SteadyIntervals steady = data.Steady;
         ChainSpeed? speed = steady.Stretches > 0
@@ -78,23 +79,25 @@ internal sealed record KnownNetwork(double ViewSeconds, string ViewFrom, int Lea
         if (speed is { PerView: < 0.005 or > 60 })
             throw new ScenarioException(FormattableString.Invariant($"these data have {speed.PerView:0.####} s per ")
                 + "view, which no Flow network has; write times as dates, as Unix timestamps or in seconds");
-        bool isOwn = speed is not null && Math.Abs(speed.PerView - planned) * speed.Views
-            > OffPlan * Math.Sqrt(Math.Max(1, steady.Stretches));
-        string over = FormattableString.Invariant(
+        bool differsFromProfile = speed is not null && Math.Abs(speed.PerView - profileViewSeconds) * speed.Views
+            > MaxDriftSeconds * Math.Sqrt(Math.Max(1, steady.Stretches));
+        string basis = FormattableString.Invariant(
             $"over {speed?.Views:N0} {(speed is { KnowsViews: true } ? "views" : "blocks")}");
-        string viewFrom = speed is null ? "assumed by the profile, not measured" : isOwn ? $"measured {over}"
-            : FormattableString.Invariant($"the profile's; measured {speed.PerView:F3} s {over}");
-        int seen = chain.Proposers.Count;
+        string viewFrom = speed is null ? "assumed by the profile, not measured"
+            : differsFromProfile ? $"measured {basis}"
+            : FormattableString.Invariant($"the profile's; measured {speed.PerView:F3} s {basis}");
+        int proposers = chain.Proposers.Count;
         // Leaders are drawn independently, so estimate how many have not proposed yet.
-        bool hasAll = seen > 0 && seen * Math.Exp(-(double)chain.Count / seen) < 0.05;
-        string leadersFrom = hasAll || seen > assumed
-            ? FormattableString.Invariant($"{(hasAll ? "" : "or more; ")}proposers in {chain.Blocks.Count:N0} blocks")
+        bool haveAllProposed = proposers > 0 && proposers * Math.Exp(-(double)chain.Count / proposers) < 0.05;
+        string leadersFrom = haveAllProposed || proposers > profileNodes
+            ? FormattableString.Invariant(
+                $"{(haveAllProposed ? "" : "or more; ")}proposers in {chain.Blocks.Count:N0} blocks")
             : "assumed by the profile, not measured";
-        return new KnownNetwork(isOwn ? speed!.PerView : planned, viewFrom, hasAll ? seen : Math.Max(seen, assumed),
-            leadersFrom)
+        return new KnownNetwork(differsFromProfile ? speed!.PerView : profileViewSeconds, viewFrom,
+            haveAllProposed ? proposers : Math.Max(proposers, profileNodes), leadersFrom)
         {
             Speed = speed,
-            HasOwnPace = isOwn,
+            DiffersFromProfile = differsFromProfile,
         };
     }
 }

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Calibration;
 /// <summary>Renders the result of a fit for the terminal and as an HTML report.</summary>
 internal static class FitText
 {
-    private static readonly (AssumptionVerdict Saying, string Heading)[] Headings =
+    private static readonly (AssumptionVerdict Verdict, string Heading)[] Headings =
     [
         (AssumptionVerdict.Contradicted, "Contradicted assumptions"),
         (AssumptionVerdict.Settled, "Confirmed assumptions"), (AssumptionVerdict.Open, "Open assumptions"),
@@ -24,11 +24,12 @@ internal static class FitText
     /// <summary>Formats an assumption's verdict: which alternatives fit, and which are ruled out.</summary>
     public static string Answer(Indication finding)
     {
-        string[] left = [.. finding.Left.Select(choice => choice.Name)];
-        string[] gone = [.. finding.Out.Select(choice => choice.Name)];
+        string[] remaining = [.. finding.Left.Select(choice => choice.Name)];
+        string[] rejected = [.. finding.Out.Select(choice => choice.Name)];
         string range = finding.Range is { } cost ? $"; 95 % CI {Text(cost)}" : "";
-        return left.Length > 0 ? Or(left) + (gone.Length == 0 ? "" : $", not {Or(gone)}") + range
-            : $"between {string.Join(" and ", Between(finding))}; each alone is ruled out{range}";
+        return remaining.Length > 0
+            ? JoinWithOr(remaining) + (rejected.Length == 0 ? "" : $", not {JoinWithOr(rejected)}") + range
+            : $"between {string.Join(" and ", ListMixedChoices(finding))}; each alone is ruled out{range}";
     }
 
     /// <summary>Whether the fitted profile reproduces the data, and if not, why.</summary>
@@ -61,7 +62,7 @@ internal static class FitText
         return $"{Words.List([.. result.Unknown.Select(entry => entry.Parameter.Key)])} "
             + $"{(result.Unknown.Count == 1 ? "was" : "were")} treated as unknown."
             + (estimated.Length == 0 ? "" : $" Estimates in the profile: {Words.List(estimated)}.")
-            + (result.Known.HasOwnPace ? " Unknown limits and timeouts follow the measured view time." : "")
+            + (result.Known.DiffersFromProfile ? " Unknown limits and timeouts follow the measured view time." : "")
             + " The profile's values are not confirmed; pass the real ones with --flags and --gains to decide more.";
     }
 
@@ -126,15 +127,15 @@ internal static class FitText
 
     private static string Caveat(Fit? fit) =>
         fit is { IsWithdrawn: true } ? " No verdict was confirmed by simulation, so all assumptions remain open."
-        : fit is null or { IsStrange: true } ? " No candidate model matches, so all assumptions remain open."
+        : fit is null or { MatchesNoModel: true } ? " No candidate model matches, so all assumptions remain open."
         : fit.Misfit > 1 ? " Even the closest candidate model misses the data; the verdicts allow for that." : "";
 
     private static IEnumerable<(string Heading, Indication[] Findings)> Sections(Fit? fit) =>
-        fit is null or { IsStrange: true } ? []
+        fit is null or { MatchesNoModel: true } ? []
         : Headings.Select(
-            entry => (entry.Heading, fit.Findings.Where(finding => finding.Verdict == entry.Saying).ToArray()));
+            entry => (entry.Heading, fit.Findings.Where(finding => finding.Verdict == entry.Verdict).ToArray()));
 
-    private static IEnumerable<string> Between(Indication finding) => finding.Assumption.Choices
+    private static IEnumerable<string> ListMixedChoices(Indication finding) => finding.Assumption.Choices
         .Where((_, i) => finding.Weights[i] > 0.05).Select(choice => choice.Name);
 
     private static string Text(CostRange cost)
@@ -145,7 +146,7 @@ internal static class FitText
             : $"{Milliseconds(cost.Low)} to {Milliseconds(cost.High)} ms";
     }
 
-    private static string Or(string[] names) =>
+    private static string JoinWithOr(string[] names) =>
         names.Length < 2 ? names[0] : $"{string.Join(", ", names.SkipLast(1))} or {names[^1]}";
 
     private static string Text(double figure) => figure.ToString("F3", CultureInfo.InvariantCulture);

@@ -7,18 +7,18 @@ using static FlowSim.Scenarios.Calibration.YamlEdit;
 namespace FlowSim.Scenarios.Calibration;
 
 /// <summary>The profile that <c>fit</c> writes: the one it started from, changed where the data require it.</summary>
-/// <param name="from">The profile that the fit started from.</param>
+/// <param name="original">The profile that the fit started from.</param>
 /// <param name="path">Where the new one is written.</param>
 /// <param name="source">The names of the data files.</param>
 /// <param name="known">What the data show without simulation.</param>
 /// <param name="fit">What the data say about each assumption; null if they test none.</param>
-internal sealed class FittedProfile(YamlMapping from, string path, string source, KnownNetwork known, Fit? fit)
+internal sealed class FittedProfile(YamlMapping original, string path, string source, KnownNetwork known, Fit? fit)
 {
     private const string Warning = "DOES NOT REPRODUCE THE DATA";
 
     private IReadOnlyList<Indication> Findings => fit?.Findings ?? [];
 
-    private string Before => ((YamlScalar)from.Find("profile")!).Text;
+    private string OriginalName => ((YamlScalar)original.Find("profile")!).Text;
 
     /// <summary>The profile's name: the file name, reduced to the allowed characters.</summary>
     private string Name
@@ -44,7 +44,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
             $"Written by 'flowsim fit' from {source}. To use it, write in a scenario:",
             $"  profile: {Quote.Yaml(Path.GetFileName(path))}",
             FitText.Reproduction(result),
-            $"Values that are not listed here come from {Before}, which names their sources.",
+            $"Values that are not listed here come from {OriginalName}, which names their sources.",
             FormattableString.Invariant($"- epoch: view time {known.ViewSeconds:F4} s ({known.ViewFrom})"),
             FormattableString.Invariant($"- nodes.consensus: {known.Leaders} ({known.LeadersFrom})"),
             $"- parameters: {FitText.Parameters(result)}",
@@ -53,7 +53,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
                 AssumptionVerdict.Open => "open; see 'assumed'",
                 AssumptionVerdict.Settled => FitText.Answer(finding),
                 _ => $"{FitText.Answer(finding)}; this profile uses "
-                    + finding.Assumption.Choices[finding.InProfile].Name,
+                    + finding.Assumption.Choices[finding.ChoiceInProfile].Name,
             }),
         ];
         return string.Concat(comments.Select(Comment)) + BlockText.Format(profile);
@@ -62,21 +62,21 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
     /// <summary>The profile with the given node parameters.</summary>
     public YamlMapping Build(YamlMapping parameters)
     {
-        YamlMapping changed = from.With("profile", Name).With("description", Description);
+        YamlMapping changed = original.With("profile", Name).With("description", Description);
         YamlScalar leaders = Yaml.Word(FormattableString.Invariant($"{known.Leaders}"));
-        changed = Lay(changed, "nodes", Yaml.Mapping(("consensus", leaders)));
-        changed = changed.With("epoch", Paced((YamlMapping)changed.Find("epoch")!));
+        changed = MergeSection(changed, "nodes", Yaml.Mapping(("consensus", leaders)));
+        changed = changed.With("epoch", WithMeasuredDuration((YamlMapping)changed.Find("epoch")!));
         if (parameters.Entries.Count > 0) changed = changed.With(ModelFormat.Parameters.Key, parameters);
-        List<YamlNode> fitted = [.. changed.Find("calibration") is { } node ? node.Each : []];
+        List<YamlNode> calibrations = [.. changed.Find("calibration") is { } node ? node.Each : []];
         foreach (Indication finding in Findings.Where(finding => finding.Verdict == AssumptionVerdict.Contradicted))
         {
             foreach (YamlEntry part in SectionsOf(finding))
             {
-                if (part.Key.Text is not "processing") changed = Lay(changed, part.Key.Text, part.Value);
+                if (part.Key.Text is not "processing") changed = MergeSection(changed, part.Key.Text, part.Value);
                 else foreach (YamlEntry cost in ((YamlMapping)part.Value).Entries)
                 {
-                    fitted.RemoveAll(yaml => Is(((YamlMapping)yaml).Find("constant"), cost.Key.Text));
-                    fitted.Add(Yaml.Mapping(("constant", cost.Key), ("cost", Likeliest(finding, cost.Value)),
+                    calibrations.RemoveAll(yaml => Is(((YamlMapping)yaml).Find("constant"), cost.Key.Text));
+                    calibrations.Add(Yaml.Mapping(("constant", cost.Key), ("cost", Likeliest(finding, cost.Value)),
                         ("fitted-on", Yaml.Word($"{source}: {FitText.Answer(finding)}")),
                         ("predicts", Yaml.Word(FitText.Predicted(fit!)))));
                     if (changed.Find("processing") is YamlMapping costs)
@@ -85,13 +85,13 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
             }
         }
 
-        if (fitted.Count > 0) changed = changed.With("calibration", fitted);
+        if (calibrations.Count > 0) changed = changed.With("calibration", calibrations);
         YamlNode[] open = [.. changed.Find("assumed") is YamlList assumed
-            ? assumed.Items.Cast<YamlMapping>().Select(StillOpen).OfType<YamlNode>() : []];
+            ? assumed.Items.Cast<YamlMapping>().Select(KeepOpenAlternatives).OfType<YamlNode>() : []];
         return changed.With("assumed", open);
     }
 
-    private string Description => $"{Before}, fitted to {source}.";
+    private string Description => $"{OriginalName}, fitted to {source}.";
 
     /// <summary>A processing time with the best-fitting median.</summary>
     private static YamlNode Likeliest(Indication finding, YamlNode cost)
@@ -105,37 +105,38 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
     /// <summary>
     /// A profile's assumption, reduced to the alternatives that the data do not rule out; null if none is left.
     /// </summary>
-    private YamlMapping? StillOpen(YamlMapping assumption)
+    private YamlMapping? KeepOpenAlternatives(YamlMapping assumption)
     {
         Indication? finding =
             Findings.FirstOrDefault(indication => Is(assumption.Find("name"), indication.Assumption.Name));
         if (finding is null) return assumption;
-        YamlNode[] left = [.. ((YamlList)assumption.Find("instead")!).Items.Where((_, i) =>
-            i + 1 != finding.InProfile && finding.Against[i + 1] <= 1)];
-        return left.Length == 0 ? null : assumption.With("instead", left);
+        // Alternative i is choice i + 1, as choice 0 is the assumption itself.
+        YamlNode[] remaining = [.. ((YamlList)assumption.Find("instead")!).Items.Where((_, i) =>
+            i + 1 != finding.ChoiceInProfile && finding.Against[i + 1] <= 1)];
+        return remaining.Length == 0 ? null : assumption.With("instead", remaining);
     }
 
     /// <summary>
     /// The profile sections that an assumption's chosen alternative overrides. Faults are left out, as a profile has
     /// none.
     /// </summary>
-    private IEnumerable<YamlEntry> SectionsOf(Indication finding) => finding.InProfile == 0 ? []
-        : ((YamlMapping)((YamlList)((YamlList)from.Find("assumed")!).Items.Cast<YamlMapping>()
+    private IEnumerable<YamlEntry> SectionsOf(Indication finding) => finding.ChoiceInProfile == 0 ? []
+        : ((YamlMapping)((YamlList)((YamlList)original.Find("assumed")!).Items.Cast<YamlMapping>()
                 .First(mapping => Is(mapping.Find("name"), finding.Assumption.Name)).Find("instead")!)
-                .Items[finding.InProfile - 1])
+                .Items[finding.ChoiceInProfile - 1])
             .Entries.Where(entry => ModelFormat.Fields.Any(field => Is(entry.Key, field.Key)));
 
-    private YamlMapping Paced(YamlMapping epoch)
+    private YamlMapping WithMeasuredDuration(YamlMapping epoch)
     {
         double views = EpochFormat.Section.Read(epoch).Views;
         string length = FormattableString.Invariant($"{Math.Max(1, Math.Round(views * known.ViewSeconds)):0}s");
         return epoch.With("target-view-time", null).With("target-duration", length);
     }
 
-    private static YamlMapping Lay(YamlMapping profile, string key, YamlNode over)
+    private static YamlMapping MergeSection(YamlMapping profile, string key, YamlNode overrides)
     {
         YamlShape shape = ModelFormat.Fields.First(field => field.Key == key).Shape;
-        return profile.With(key, profile.Find(key) is { } under ? shape.Merge(under, over) : over);
+        return profile.With(key, profile.Find(key) is { } existing ? shape.Merge(existing, overrides) : overrides);
     }
 }
 

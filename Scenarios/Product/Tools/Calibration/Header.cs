@@ -52,8 +52,8 @@ internal sealed class HeaderList
     /// <summary>Parses a header's fields.</summary>
     /// <exception cref="ScenarioException">One is not a number or not a time.</exception>
     public Header Parse(YamlScalar height, YamlScalar time, YamlScalar? view, YamlScalar? proposer) => new(
-        Number(height), Moment.Seconds(time), view is { Text.Length: > 0 } ? Number(view) : null,
-        proposer is { Text.Length: > 0 } ? ProposerOf(proposer.Text) : null, height.At);
+        ParseWholeNumber(height), Moment.Seconds(time), view is { Text.Length: > 0 } ? ParseWholeNumber(view) : null,
+        proposer is { Text.Length: > 0 } ? InternProposer(proposer.Text) : null, height.At);
 
     /// <summary>Adds a header of the current file.</summary>
     /// <exception cref="ScenarioException">It belongs to a second chain, or there are too many.</exception>
@@ -68,14 +68,14 @@ internal sealed class HeaderList
     }
 
     /// <summary>Whether two names are one network's, as <c>flow-mainnet</c> and <c>mainnet</c> are.</summary>
-    public static bool IsSameChain(string text, string other) => Short(text).Equals(Short(other),
+    public static bool IsSameChain(string text, string other) => WithoutPrefix(text).Equals(WithoutPrefix(other),
         StringComparison.OrdinalIgnoreCase);
 
-    private static ReadOnlySpan<char> Short(string chain) =>
+    private static ReadOnlySpan<char> WithoutPrefix(string chain) =>
         chain.AsSpan(chain.StartsWith("flow-", StringComparison.OrdinalIgnoreCase) ? "flow-".Length : 0);
 
     /// <summary>Interns a proposer's id. A base-64 id, as in gRPC's JSON, is converted to hexadecimal.</summary>
-    private string ProposerOf(string text)
+    private string InternProposer(string text)
     {
         const int Bytes = 32;
         if (proposers.TryGetValue(text, out string? known)) return known;
@@ -86,7 +86,7 @@ internal sealed class HeaderList
                 : text;
     }
 
-    private static ulong Number(YamlScalar cell)
+    private static ulong ParseWholeNumber(YamlScalar cell)
     {
         // Differences and sums of heights must not overflow.
         const ulong Largest = 1UL << 53;
@@ -107,7 +107,7 @@ internal static class Moment
     /// </summary>
     private const double FirstMilliseconds = 1e11;
 
-    private static readonly Regex Finest = new(@"(\.\d{7})\d+");
+    private static readonly Regex ExcessDecimals = new(@"(\.\d{7})\d+");
     private static readonly Regex DecimalComma = new(@"^([^.,]*\d),(?=\d+\D*$)");
 
     /// <summary>
@@ -125,13 +125,13 @@ internal static class Moment
     /// <summary>Parses a timestamp to seconds; null if the text is not a timestamp.</summary>
     public static double? Parse(string text)
     {
-        const int Longest = 100;
-        if (text.Length > Longest) return null;
+        const int MaxLength = 100;
+        if (text.Length > MaxLength) return null;
         if (text.Contains(',')) text = DecimalComma.Replace(text, "$1.");
         if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number))
             return double.IsFinite(number) ? OfNumber(number) : null;
         if (!text.EndsWith('Z')) text = Utc.Replace(GoZone.Replace(text, "$1"), "");
-        return DateTimeOffset.TryParse(Finest.Replace(text, "$1"), CultureInfo.InvariantCulture,
+        return DateTimeOffset.TryParse(ExcessDecimals.Replace(text, "$1"), CultureInfo.InvariantCulture,
             DateTimeStyles.AssumeUniversal, out DateTimeOffset date)
             ? (date - DateTimeOffset.UnixEpoch).TotalSeconds
             : null;

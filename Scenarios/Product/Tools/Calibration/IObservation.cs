@@ -19,6 +19,6 @@ internal interface IObservation
     /// The covariance of the difference between measured and predicted statistics, from sampling and model error.
     /// </summary>
     /// <param name="choices">All candidate models.</param>
-    /// <param name="held">The base model.</param>
-    Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate held);
+    /// <param name="baseModel">The base model.</param>
+    Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate baseModel);
 }

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Calibration;
 /// <param name="use">Records text that is not JSON.</param>
 internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
 {
-    private const int Remembered = 400;
+    private const int MaxExcerptBytes = 400;
 
     /// <summary>The most bytes in one value, which must be held in memory.</summary>
     private const int LongestToken = 16 * 1024 * 1024;
@@ -24,42 +24,44 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
         CommentHandling = JsonCommentHandling.Skip,
     };
 
-    private readonly List<byte> foreign = [];
+    private readonly List<byte> skippedText = [];
     private byte[] buffer = new byte[256 * 1024];
     private int start;
     private int end;
-    private int counted;
+    private int locatedUpTo;
     private long line = 1;
     private long column = 1;
-    private SourcePosition foreignAt;
+    private SourcePosition skippedAt;
     private SourcePosition? brokenAt;
-    private int recordsThen;
+    private int recordsBeforeSkip;
+
+    private bool IsSkipping => skippedText.Count > 0 || brokenAt is not null;
 
     public void Read()
     {
-        JsonReaderState? inValue = null;
+        JsonReaderState? openValue = null;
         for (bool isLast = false; !isLast;)
         {
             isLast = Fill();
-            while (inValue is not null || FindValue())
+            while (openValue is not null || FindValue())
             {
-                inValue = ReadValue(inValue ?? new JsonReaderState(Options));
-                if (inValue is not null) break;
+                openValue = ReadValue(openValue ?? new JsonReaderState(Options));
+                if (openValue is not null) break;
             }
         }
 
-        ReportForeign();
-        if (inValue is not null)
-            use.Ignore(IgnoredAs.CutOff, file.Name, $"{PlaceOf(end)}: the file ends within a response; only its "
+        ReportSkipped();
+        if (openValue is not null)
+            use.Ignore(IgnoredAs.CutOff, file.Name, $"{Locate(end)}: the file ends within a response; only its "
                 + "complete entries are used");
     }
 
     /// <summary>Moves the unread bytes to the front and reads more; true at the end of the file.</summary>
     private bool Fill()
     {
-        PlaceOf(start);
+        Locate(start);
         buffer.AsSpan(start, end - start).CopyTo(buffer);
-        (start, end, counted) = (0, end - start, 0);
+        (start, end, locatedUpTo) = (0, end - start, 0);
         if (end >= LongestToken)
             throw new ScenarioException($"{file.Name}: a value is longer than 16 MiB; check the export");
         if (end == buffer.Length) Array.Resize(ref buffer, 2 * end);
@@ -76,8 +78,8 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
         int text = between.IndexOfAnyExcept(" \t\r\n,]}\0\uFEFF"u8);
         if (text >= 0)
         {
-            if (foreign.Count == 0 && brokenAt is null) Begin(start + text);
-            foreign.AddRange(between[text..Math.Min(between.Length, text + Remembered - foreign.Count)]);
+            if (!IsSkipping) BeginSkip(start + text);
+            skippedText.AddRange(between[text..Math.Min(between.Length, text + MaxExcerptBytes - skippedText.Count)]);
         }
 
         start += between.Length;
@@ -96,8 +98,8 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
             {
                 start = first + (int)reader.BytesConsumed;
                 int before = records.Count;
-                records.Take(ref reader, records.NeedsPlace ? PlaceOf(first + (int)reader.TokenStartIndex) : default);
-                if (records.Count > before) ReportForeign();
+                records.Take(ref reader, records.NeedsPlace ? Locate(first + (int)reader.TokenStartIndex) : default);
+                if (records.Count > before) ReportSkipped();
                 if (reader is { CurrentDepth: 0, TokenType: JsonTokenType.EndObject or JsonTokenType.EndArray })
                     return null;
             }
@@ -107,40 +109,41 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
         }
         catch (JsonException)
         {
-            if (foreign.Count == 0 && brokenAt is null) brokenAt = Begin(start);
+            if (!IsSkipping) brokenAt = BeginSkip(start);
             records.Abandon();
             return null;
         }
     }
 
-    private SourcePosition Begin(int at)
+    private SourcePosition BeginSkip(int at)
     {
-        recordsThen = records.Count;
-        return foreignAt = PlaceOf(at);
+        recordsBeforeSkip = records.Count;
+        return skippedAt = Locate(at);
     }
 
     /// <summary>Records all non-JSON text between two records as one piece of ignored input.</summary>
-    private void ReportForeign()
+    private void ReportSkipped()
     {
-        if (foreign.Count == 0 && brokenAt is null) return;
+        if (!IsSkipping) return;
         if (brokenAt is { } broken)
             use.Ignore(IgnoredAs.CutOff, file.Name + " within", $"{broken}: the JSON breaks off here; "
-                + (records.Count > recordsThen ? "reading resumed at the next complete entry" : "no entry follows"));
+                + (records.Count > recordsBeforeSkip
+                    ? "reading resumed at the next complete entry" : "no entry follows"));
         else
-            use.Ignore(IgnoredAs.FailedRequest, file.Name, $"{foreignAt}: text that is not JSON, probably a failed "
-                + $"request: {DataUse.Excerpt(Markup.Replace(Encoding.UTF8.GetString([.. foreign]), " "))}");
-        foreign.Clear();
+            use.Ignore(IgnoredAs.FailedRequest, file.Name, $"{skippedAt}: text that is not JSON, probably a failed "
+                + $"request: {DataUse.Excerpt(Markup.Replace(Encoding.UTF8.GetString([.. skippedText]), " "))}");
+        skippedText.Clear();
         brokenAt = null;
     }
 
     /// <summary>The line and column of a buffered byte. Calls must be in ascending order.</summary>
-    private SourcePosition PlaceOf(int at)
+    private SourcePosition Locate(int at)
     {
-        ReadOnlySpan<byte> passed = buffer.AsSpan(counted, Math.Max(0, at - counted));
+        ReadOnlySpan<byte> passed = buffer.AsSpan(locatedUpTo, Math.Max(0, at - locatedUpTo));
         int last = passed.LastIndexOf((byte)'\n');
         line += passed.Count((byte)'\n');
         column = last < 0 ? column + passed.Length : passed.Length - last;
-        counted += passed.Length;
+        locatedUpTo += passed.Length;
         return new SourcePosition(file.Name, int.CreateSaturating(line), int.CreateSaturating(column));
     }
 }

@@ -16,16 +16,19 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         "nanos", "metric", "values", "value", "result", "resulttype", "code", "message", "error", "warnings",
     ];
 
-    private static readonly Dictionary<string, int>.AlternateLookup<ReadOnlySpan<char>> Indexes = Keys.Index()
+    private static readonly Dictionary<string, int>.AlternateLookup<ReadOnlySpan<char>> KeyIndexes = Keys.Index()
         .ToDictionary(key => key.Item, key => key.Index)
         .GetAlternateLookup<ReadOnlySpan<char>>();
 
-    private static readonly int[][] Fields =
-        [.. HeaderList.Names.Select(names => names.Select(name => Indexes[name]).ToArray())];
+    private static readonly int[][] KeysOfField =
+        [.. HeaderList.Names.Select(names => names.Select(name => KeyIndexes[name]).ToArray())];
 
     private readonly List<Frame> frames = [];
     private int depth;
+    /// <summary>The index in <c>Keys</c> of the next value's key; -1 if that key is not read.</summary>
     private int key = -1;
+
+    /// <summary>The next value's key if that is the name of a Prometheus label; otherwise null.</summary>
     private string? label;
 
     /// <summary>The number of headers, series and error responses found so far.</summary>
@@ -88,7 +91,8 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
     private void CloseArray(Frame array)
     {
         if (array.Name is "result" && Count == array.CountBefore && depth > 0) frames[depth - 1].IsEmptyResult = true;
-        if (array.Items < array.Pair.Length || SeriesDepth(depth) is not (>= 0 and var owner)) return;
+        bool hasTimeAndValue = array.Items >= array.Pair.Length;
+        if (!hasTimeAndValue || SeriesDepth(depth) is not (>= 0 and var owner)) return;
         Frame series = frames[owner];
         if (series.Labels is { } labels && !MetricSamples.IsRead(labels)) return;
         metrics.Reserve(file);
@@ -107,9 +111,10 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         }
         else if (frame[HeaderField.Height] is { } height && frame[HeaderField.Time] is { } time)
             AddHeader(frame, height, time);
-        else if (outer is not null && Fields[(int)HeaderField.Time].Contains(frame.Key)
+        else if (outer is not null && KeysOfField[(int)HeaderField.Time].Contains(frame.Key)
             && frame["seconds"] is { } whole)
         {
+            // A protobuf timestamp is an object with seconds and nanos.
             double seconds = Moment.Seconds(whole) + (frame["nanos"] is { } nanos ? Moment.Seconds(nanos) / 1e9 : 0);
             outer.Values[frame.Key] = whole with { Text = seconds.ToString("R", CultureInfo.InvariantCulture) };
         }
@@ -155,7 +160,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
             if (char.IsAsciiLetterOrDigit((char)sign)) letters[length++] = (char)(sign | 0x20);
         }
 
-        return Indexes.TryGetValue(letters[..length], out int index) ? index : -1;
+        return KeyIndexes.TryGetValue(letters[..length], out int index) ? index : -1;
     }
 
     private static string Text(ref Utf8JsonReader reader)
@@ -195,13 +200,13 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
 
         public List<MetricSample>? Samples { get; set; }
 
-        public YamlScalar? this[string name] => Values[Indexes[name]];
+        public YamlScalar? this[string name] => Values[KeyIndexes[name]];
 
         public YamlScalar? this[HeaderField field]
         {
             get
             {
-                foreach (int index in Fields[(int)field])
+                foreach (int index in KeysOfField[(int)field])
                 {
                     if (Values[index] is { } value) return value;
                 }

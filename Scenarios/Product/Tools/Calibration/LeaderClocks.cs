@@ -15,11 +15,12 @@ internal sealed class LeaderClocks
 {
     /// <summary>
     /// A block interval implies an inaccurate timestamp if it is below both this fraction of the median interval and
-    /// <see cref="Soonest"/>. On a very fast network, <see cref="Fastest"/> lowers the threshold.
+    /// <see cref="ShortIntervalSeconds"/>. On a very fast network, <see cref="EstimateShortestInterval"/> lowers the
+    /// threshold.
     /// </summary>
     private const double ShareOfTypical = 0.1;
 
-    private const double Soonest = 0.1;
+    private const double ShortIntervalSeconds = 0.1;
 
     /// <summary>
     /// The longest interval, in seconds, that counts as clamped: a leader whose clock is behind the parent's timestamp
@@ -28,7 +29,7 @@ internal sealed class LeaderClocks
     private const double Clamped = 0.0025;
 
     /// <summary>The smallest clock lag that is reported, in seconds.</summary>
-    private const double Min = 0.08;
+    private const double MinLagSeconds = 0.08;
 
     private readonly HashSet<Header> misdated = new(ReferenceEqualityComparer.Instance);
     private readonly List<WrongClock> wrong = [];
@@ -39,10 +40,10 @@ internal sealed class LeaderClocks
     {
         if (steps.Count == 0) return;
         double[] times = [.. steps.Select(step => step.Seconds).Order()];
-        double late = At(0.75, times);
-        double soonest = Math.Min(Math.Min(Soonest, ShareOfTypical * At(0.5, times)),
-            Math.Max(Clamped, Fastest(steps) / 2));
-        foreach ((Header from, Header to, double seconds) in steps.Where(step => step.Seconds < soonest))
+        double upperQuartile = Quantile(0.75, times);
+        double minPlausible = Math.Min(Math.Min(ShortIntervalSeconds, ShareOfTypical * Quantile(0.5, times)),
+            Math.Max(Clamped, EstimateShortestInterval(steps) / 2));
+        foreach ((Header from, Header to, double seconds) in steps.Where(step => step.Seconds < minPlausible))
         {
             // A short interval between two blocks of one leader is plausible: they share a clock and have no network
             // delay between them.
@@ -52,23 +53,25 @@ internal sealed class LeaderClocks
             misdated.Add(to);
         }
 
-        ILookup<string, double> before = steps.Where(IsBetweenTwo)
+        ILookup<string, double> before = steps.Where(IsDirectHandover)
             .ToLookup(step => step.To.Proposer!, step => step.Seconds);
-        ILookup<string, (double Seconds, bool IsPushed)> after = steps
-            .Select((step, i) => (Step: step, IsPushed: i > 0 && steps[i - 1].Seconds < soonest
+        ILookup<string, (double Seconds, bool IsForcedForward)> after = steps
+            .Select((step, i) => (Step: step, IsForcedForward: i > 0 && steps[i - 1].Seconds < minPlausible
                 && ReferenceEquals(steps[i - 1].To, step.From)))
-            .Where(entry => IsBetweenTwo(entry.Step))
-            .ToLookup(entry => entry.Step.From.Proposer!, entry => (entry.Step.Seconds, entry.IsPushed));
-        foreach (IGrouping<string, (double Seconds, bool IsPushed)> leader in after.OrderBy(
+            .Where(entry => IsDirectHandover(entry.Step))
+            .ToLookup(entry => entry.Step.From.Proposer!, entry => (entry.Step.Seconds, entry.IsForcedForward));
+        foreach (IGrouping<string, (double Seconds, bool IsForcedForward)> leader in after.OrderBy(
             leader => leader.Key, StringComparer.Ordinal))
         {
-            double[] first = [.. before[leader.Key].Order()], then = [.. leader.Select(entry => entry.Seconds).Order()];
+            double[] beforeOwn = [.. before[leader.Key].Order()],
+                afterOwn = [.. leader.Select(entry => entry.Seconds).Order()];
             // Ignore timestamps that were forced forward: after a leader whose clock is far ahead, the next leaders
             // write the parent's timestamp plus 1 ms.
-            if (IsAhead([.. leader.Where(entry => !entry.IsPushed).Select(entry => entry.Seconds)], soonest))
-                wrong.Add(new WrongClock(leader.Key, At(0.75, first) - late, IsMore: false));
-            else if (Behind(first, then, late) is > Min and var behind)
-                wrong.Add(new WrongClock(leader.Key, -behind, IsMore: At(0.5, first) < soonest));
+            if (IsAhead([.. leader.Where(entry => !entry.IsForcedForward).Select(entry => entry.Seconds)],
+                minPlausible))
+                wrong.Add(new WrongClock(leader.Key, Quantile(0.75, beforeOwn) - upperQuartile, IsLowerBound: false));
+            else if (EstimateLag(beforeOwn, afterOwn, upperQuartile) is > MinLagSeconds and var behind)
+                wrong.Add(new WrongClock(leader.Key, -behind, IsLowerBound: Quantile(0.5, beforeOwn) < minPlausible));
         }
     }
 
@@ -81,42 +84,46 @@ internal sealed class LeaderClocks
     /// This network's shortest plausible block interval: the median, over leaders, of the shortest intervals after
     /// their blocks. The median is robust to a few skewed clocks.
     /// </summary>
-    private static double Fastest(IReadOnlyList<(Header From, Header To, double Seconds)> steps) => At(0.5,
+    private static double EstimateShortestInterval(IReadOnlyList<(Header From, Header To, double Seconds)> steps) =>
+        Quantile(0.5,
     [
         .. steps.Where(step => step.Seconds > Clamped)
             .GroupBy(step => step.From.Proposer ?? "", step => step.Seconds)
-            .Select(group => At(0.02, [.. group.Order()])).Order(),
+            .Select(group => Quantile(0.02, [.. group.Order()])).Order(),
     ]);
 
-    private static bool IsAhead(double[] after, double soonest)
+    private static bool IsAhead(double[] after, double minPlausible)
     {
-        const int Fewest = 4;
-        const double Most = 0.75;
-        int tooSoon = after.Count(time => time < soonest);
-        return tooSoon >= Fewest && tooSoon >= Most * after.Length;
+        const int MinBlocks = 4;
+        const double MinShare = 0.75;
+        int tooSoon = after.Count(time => time < minPlausible);
+        return tooSoon >= MinBlocks && tooSoon >= MinShare * after.Length;
     }
 
-    private static double Behind(double[] before, double[] after, double late)
+    private static double EstimateLag(double[] before, double[] after, double upperQuartile)
     {
-        const int Fewest = 8;
-        return before.Length < Fewest ? 0 : Math.Min(late - At(0.9, before), At(0.5, after) - late);
+        const int MinBlocks = 8;
+        return before.Length < MinBlocks ? 0
+            : Math.Min(upperQuartile - Quantile(0.9, before), Quantile(0.5, after) - upperQuartile);
     }
 
     /// <summary>Whether the blocks have different proposers and no failed view between them.</summary>
-    private static bool IsBetweenTwo((Header From, Header To, double Seconds) step) =>
-        step is { From.Proposer: { } text, To.Proposer: { } other } && text != other
+    private static bool IsDirectHandover((Header From, Header To, double Seconds) step) =>
+        step is { From.Proposer: { } proposer, To.Proposer: { } other } && proposer != other
         && (step.From.View is not { } view || step.To.View == view + 1);
 
-    private static double At(double share, double[] sorted) =>
+    private static double Quantile(double share, double[] sorted) =>
         sorted.Length == 0 ? 0 : sorted[(int)(share * (sorted.Length - 1))];
 }
 
 /// <summary>A leader with clock skew.</summary>
 /// <param name="Ahead">Seconds ahead of the other clocks; negative if behind.</param>
-/// <param name="IsMore">Whether the skew is a lower bound, because a timestamp cannot precede its parent's.</param>
-internal sealed record WrongClock(string Leader, double Ahead, bool IsMore)
+/// <param name="IsLowerBound">Whether the skew is a lower bound, because a timestamp cannot precede its
+/// parent's.</param>
+internal sealed record WrongClock(string Leader, double Ahead, bool IsLowerBound)
 {
     public override string ToString() => FormattableString.Invariant($"the clock of {Leader} is ")
-        + FormattableString.Invariant($"{(IsMore ? "" : "about ")}{Math.Abs(Ahead):0.0} s {(IsMore ? "or more " : "")}")
+        + FormattableString.Invariant(
+            $"{(IsLowerBound ? "" : "about ")}{Math.Abs(Ahead):0.0} s {(IsLowerBound ? "or more " : "")}")
         + (Ahead > 0 ? "ahead of the others" : "behind the others");
 }

@@ -64,18 +64,18 @@ internal sealed class MetricSamples(DataUse use)
     /// </summary>
     private const string BlockRate = "consensus_compliance_finalized_blocks_per_second";
 
-    private const int Max = 20_000_000;
+    private const int MaxSamples = 20_000_000;
 
-    private readonly Dictionary<string, MetricSeries> known = [];
+    private readonly Dictionary<string, MetricSeries> seriesByLabels = [];
     private readonly List<MetricSeries> series = [];
-    private readonly SortedSet<string> others = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> unreadNames = new(StringComparer.Ordinal);
     private readonly HashSet<string> distributions = [];
     private int count;
 
     public IReadOnlyList<MetricSeries> Series => series;
 
     /// <summary>Whether no metric was seen at all.</summary>
-    public bool IsEmpty => series.Count + others.Count == 0;
+    public bool IsEmpty => series.Count + unreadNames.Count == 0;
 
     /// <summary>Whether the samples of a series are needed.</summary>
     public static bool IsRead(SortedDictionary<string, string> labels) =>
@@ -103,8 +103,8 @@ internal sealed class MetricSamples(DataUse use)
         else
         {
             string key = string.Concat(labels.Select(label => $"{label.Key}\0{label.Value}\0"));
-            if (!known.TryGetValue(key, out MetricSeries? metricSeries))
-                series.Add(known[key] = metricSeries = new MetricSeries(labels));
+            if (!seriesByLabels.TryGetValue(key, out MetricSeries? metricSeries))
+                series.Add(seriesByLabels[key] = metricSeries = new MetricSeries(labels));
             return metricSeries;
         }
 
@@ -112,24 +112,24 @@ internal sealed class MetricSamples(DataUse use)
     }
 
     /// <summary>Records a metric that is not read.</summary>
-    public void Skip(string name) => others.Add(name);
+    public void Skip(string name) => unreadNames.Add(name);
 
     /// <summary>Counts one more sample, and throws if the input has too many.</summary>
     public void Reserve(string file)
     {
-        if (++count > Max)
+        if (++count > MaxSamples)
             throw new ScenarioException(FormattableString.Invariant(
-                $"{file}: more than {Max:N0} samples; query fewer nodes, or use a larger step"));
+                $"{file}: more than {MaxSamples:N0} samples; query fewer nodes, or use a larger step"));
     }
 
     /// <summary>Records the metrics that <c>fit</c> does not read as ignored input.</summary>
     public void ListOthers()
     {
-        if (others.RemoveWhere(name => name.StartsWith(BlockRate, StringComparison.Ordinal)) > 0)
+        if (unreadNames.RemoveWhere(name => name.StartsWith(BlockRate, StringComparison.Ordinal)) > 0)
             use.Ignore(IgnoredAs.NotAMean, BlockRate, $"{BlockRate}: a summary of 1 / interval, whose quantiles are "
                 + $"not the mean block rate; query {View}");
-        if (others.Count > 0)
-            use.Ignore(IgnoredAs.OtherMetric, "", Words.List([.. others.Select(DataUse.Excerpt)], 3)
+        if (unreadNames.Count > 0)
+            use.Ignore(IgnoredAs.OtherMetric, "", Words.List([.. unreadNames.Select(DataUse.Excerpt)], 3)
                 + $": not among the metrics that fit reads ({View}, {Height}, {Timeouts}, {Target}, {Delay})");
     }
 }

@@ -16,7 +16,7 @@ internal static class MetricText
 
     private static readonly Regex Type = new($@"^[ \t]*# TYPE ({Name}) (\w+)", RegexOptions.Multiline);
     private static readonly Regex Label = new($@"(?<![\w:])({Name}) *= *""({Quoted})""");
-    private static readonly Regex Whole = new($@"^({Name})? *({Labels})?\z");
+    private static readonly Regex WholeSelector = new($@"^({Name})? *({Labels})?\z");
 
     /// <summary>Whether the beginning of a file is in this format.</summary>
     public static bool IsIn(string head) => Type.IsMatch(head) || head.Split('\n', '\r').Any(line =>
@@ -25,7 +25,7 @@ internal static class MetricText
     /// <summary>The labels of <c>name{label="value"}</c>; null if the text does not look like a metric.</summary>
     public static SortedDictionary<string, string>? Selector(string text)
     {
-        if (!IsSelector(text) || Whole.Match(text) is not { Success: true, Groups: var parts }) return null;
+        if (!IsSelector(text) || WholeSelector.Match(text) is not { Success: true, Groups: var parts }) return null;
         SortedDictionary<string, string> labels = new(StringComparer.Ordinal);
         if (parts[1].Success) labels[MetricSamples.NameLabel] = parts[1].Value;
         foreach (Match label in Label.Matches(parts[2].Value).Cast<Match>())
@@ -36,17 +36,17 @@ internal static class MetricText
     /// <summary>Reads a whole file: one scrape, several in a row, or an export with timestamps.</summary>
     public static void Read(DataFile file, MetricSamples metrics, DataUse use)
     {
-        Dictionary<string, MetricSeries?> known = [];
-        int number = 0;
+        Dictionary<string, MetricSeries?> seriesBySelector = [];
+        int lineNumber = 0;
         foreach (string line in file.Lines())
         {
-            number++;
+            lineNumber++;
             if (line.AsSpan().TrimStart() is [] or ['#', ..])
             {
                 if (Type.Match(line) is { Success: true, Groups: var type })
                     metrics.Declare(type[1].Value, type[2].Value);
             }
-            else if (file.EndsWithinLine && known.Count > 0 && !IsComplete(line, known))
+            else if (file.EndsWithinLine && seriesBySelector.Count > 0 && !IsComplete(line, seriesBySelector))
                 use.Ignore(IgnoredAs.CutOff, file.Name, $"{At()}: the file ends within this line");
             else if (Sample.Match(line) is not { Success: true, Groups: var parts })
                 use.Ignore(IgnoredAs.DamagedRow, file.Name, $"{At()}: not a sample: {DataUse.Excerpt(line)}");
@@ -54,31 +54,31 @@ internal static class MetricText
             else
             {
                 string selector = parts["series"].Value;
-                if (!known.TryGetValue(selector, out MetricSeries? series))
-                    known[selector] = series = metrics.SeriesOf(file.Name, Selector(selector)!);
+                if (!seriesBySelector.TryGetValue(selector, out MetricSeries? series))
+                    seriesBySelector[selector] = series = metrics.SeriesOf(file.Name, Selector(selector)!);
                 metrics.Reserve(file.Name);
-                series?.Add(Number(parts["time"].Value), Number(parts["value"].Value));
+                series?.Add(ParseNumber(parts["time"].Value), ParseNumber(parts["value"].Value));
             }
         }
 
-        string At() => FormattableString.Invariant($"{file.Name}:{number}");
+        string At() => FormattableString.Invariant($"{file.Name}:{lineNumber}");
     }
 
     /// <summary>
     /// Whether a last line without a line break is complete. A truncated timestamp shows as far earlier than the
     /// series' previous one.
     /// </summary>
-    private static bool IsComplete(string line, Dictionary<string, MetricSeries?> known) =>
+    private static bool IsComplete(string line, Dictionary<string, MetricSeries?> seriesBySelector) =>
         Sample.Match(line) is { Success: true, Groups: var parts }
-        && (known.GetValueOrDefault(parts["series"].Value)?.Samples is not [.., var last]
-            || (Number(parts["time"].Value) is var time && double.IsFinite(time)
+        && (seriesBySelector.GetValueOrDefault(parts["series"].Value)?.Samples is not [.., var last]
+            || (ParseNumber(parts["time"].Value) is var time && double.IsFinite(time)
                 && Math.Abs(Moment.OfNumber(time) - last.Seconds) < last.Seconds / 2));
 
     private static bool IsSelector(string text) =>
         text.EndsWith('}') || text.StartsWith("consensus_", StringComparison.Ordinal);
 
-    private static double Number(string text) =>
-        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
-            ? number
+    private static double ParseNumber(string text) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double parsed)
+            ? parsed
             : double.NaN;
 }

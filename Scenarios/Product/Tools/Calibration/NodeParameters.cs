@@ -71,10 +71,10 @@ internal sealed record UnknownParameter(string Key, IReadOnlyList<double> Levels
 /// <summary>The consensus nodes' parameters in a fit: those that were given, and ranges for the others.</summary>
 internal sealed class NodeParameters
 {
-    private const string Timeout = "hotstuff-min-timeout";
-    private const string Longest = "cruise-ctl-max-view-duration";
-    private const string Shortest = "cruise-ctl-min-view-duration";
-    private const string Fallback = "cruise-ctl-fallback-proposal-duration";
+    private const string TimeoutFlag = "hotstuff-min-timeout";
+    private const string MaxViewFlag = "cruise-ctl-max-view-duration";
+    private const string MinViewFlag = "cruise-ctl-min-view-duration";
+    private const string FallbackFlag = "cruise-ctl-fallback-proposal-duration";
 
     /// <summary>
     /// Mainnet's values, in seconds. The headroom is the maximum view duration minus the target view time. The margin
@@ -82,7 +82,7 @@ internal sealed class NodeParameters
     /// </summary>
     private const double DefaultHeadroom = 0.110, DefaultMargin = 0.135;
 
-    private static readonly SourcePosition Here = new("the fitted parameters", 1, 1);
+    private static readonly SourcePosition Origin = new("the fitted parameters", 1, 1);
 
     private readonly YamlMapping written;
     private readonly YamlScalar? roleFlags;
@@ -97,32 +97,33 @@ internal sealed class NodeParameters
         EpochPlan epoch = EpochFormat.Section.Read(profile.Model.Find(ModelFormat.Epoch.Key)!);
         YamlMapping mapping = profile.Model.Find(ModelFormat.Parameters.Key) is YamlMapping section
             ? Flags.Expand(section)
-            : new YamlMapping(Here, []);
-        Parameters usual = ParameterFormat.Section.Read(RelativeDuration.In(mapping, epoch.TargetView));
-        written = Over(mapping, given.Flags, given.Gains);
+            : new YamlMapping(Origin, []);
+        Parameters profileParameters = ParameterFormat.Section.Read(RelativeDuration.In(mapping, epoch.TargetView));
+        written = Override(mapping, given.Flags, given.Gains);
         roleFlags = Flags.Remaining(profile.Model.Find(ModelFormat.Parameters.Key),
             Yaml.Mapping(("flags", given.Line)));
         start = ParameterFormat.Section.Read(
             RelativeDuration.In(written, new SimDuration((long)(viewSeconds * SimDuration.NanosecondsPerSecond))));
-        knowsTimeout = given.Has(Timeout);
-        double usualLongest = usual.CruiseControl.MaxViewDuration.TotalSeconds;
-        margin = Positive(usual.Pacemaker.MinTimeout.TotalSeconds - usualLongest, DefaultMargin);
-        double headroom = Positive(usualLongest - (double)epoch.TargetViewTime, DefaultHeadroom);
+        knowsTimeout = given.Has(TimeoutFlag);
+        double profileMaxView = profileParameters.CruiseControl.MaxViewDuration.TotalSeconds;
+        margin = PositiveOr(profileParameters.Pacemaker.MinTimeout.TotalSeconds - profileMaxView, DefaultMargin);
+        double headroom = PositiveOr(profileMaxView - (double)epoch.TargetViewTime, DefaultHeadroom);
         CruiseControlConfig cruise = start.CruiseControl;
-        double floor = given.Has(Shortest) ? cruise.MinViewDuration.TotalSeconds : 0;
-        double ceiling = given.Has(Longest) ? cruise.MaxViewDuration.TotalSeconds : double.MaxValue;
-        double shortest = Math.Min(cruise.MinViewDuration.TotalSeconds, 0.6 * viewSeconds);
+        double floor = given.Has(MinViewFlag) ? cruise.MinViewDuration.TotalSeconds : 0;
+        double ceiling = given.Has(MaxViewFlag) ? cruise.MaxViewDuration.TotalSeconds : double.MaxValue;
+        double minView = Math.Min(cruise.MinViewDuration.TotalSeconds, 0.6 * viewSeconds);
         double delay = cruise.FallbackProposalDelay.TotalSeconds;
         UnknownParameter[] all = !cruise.Enabled
-            ? [Ranged(Fallback, [delay, 0, delay / 2, delay + 0.1, delay + 0.3, viewSeconds])]
+            ? [CreateUnknown(FallbackFlag, [delay, 0, delay / 2, delay + 0.1, delay + 0.3, viewSeconds])]
             :
             [
-                Ranged(Longest, Times(headroom, 1, 0.3, 1.6, 3, 6).Select(room => Math.Max(floor, viewSeconds + room))),
-                Ranged(Shortest, Times(viewSeconds, 0.03, 0.3, 0.55, 0.9).Prepend(shortest)
+                CreateUnknown(MaxViewFlag,
+                    Multiples(headroom, 1, 0.3, 1.6, 3, 6).Select(room => Math.Max(floor, viewSeconds + room))),
+                CreateUnknown(MinViewFlag, Multiples(viewSeconds, 0.03, 0.3, 0.55, 0.9).Prepend(minView)
                     .Select(level => Math.Min(ceiling, level))),
-                Ranged("KP", Times(cruise.Kp, 1, 0.4, 2)),
-                Ranged("KI", Times(cruise.Ki, 1, 0.1, 0.4, 2)),
-                Ranged("KD", Times(cruise.Kd, 1, 0.25, 2)),
+                CreateUnknown("KP", Multiples(cruise.Kp, 1, 0.4, 2)),
+                CreateUnknown("KI", Multiples(cruise.Ki, 1, 0.1, 0.4, 2)),
+                CreateUnknown("KD", Multiples(cruise.Kd, 1, 0.25, 2)),
             ];
         Unknown = [.. all.Where(parameter => !given.Has(parameter.Key) && parameter.Levels.Count > 1)];
     }
@@ -137,7 +138,7 @@ internal sealed class NodeParameters
     /// <remarks>Candidates are compared with periods in which no view timed out, so an unknown timeout is set too long
     /// to expire.</remarks>
     /// <param name="values">A value for each unknown parameter.</param>
-    public YamlMapping OfCandidate(IReadOnlyList<double> values) => With(values, longest => 3 * longest);
+    public YamlMapping OfCandidate(IReadOnlyList<double> values) => WithValues(values, maxView => 3 * maxView);
 
     /// <summary>
     /// The parameters of the fitted profile. If the minimum timeout is unknown, it is set at least <c>margin</c> above
@@ -145,40 +146,41 @@ internal sealed class NodeParameters
     /// </summary>
     /// <param name="values">A value for each unknown parameter.</param>
     public YamlMapping OfProfile(IReadOnlyList<double> values) =>
-        With(values, longest => longest + margin).With("flags", roleFlags);
+        WithValues(values, maxView => maxView + margin).With("flags", roleFlags);
 
-    private YamlMapping With(IReadOnlyList<double> values, Func<double, double> leastTimeout)
+    private YamlMapping WithValues(IReadOnlyList<double> values, Func<double, double> minTimeoutFor)
     {
         List<YamlEntry> flags = [], gains = [];
-        double longest = start.CruiseControl.MaxViewDuration.TotalSeconds;
+        double maxView = start.CruiseControl.MaxViewDuration.TotalSeconds;
         foreach ((UnknownParameter parameter, double value) in Unknown.Zip(values))
         {
             (parameter.IsGain ? gains : flags).Add(Entry(parameter.Key, parameter.Text(value)));
-            if (parameter.Key is Longest) longest = value;
+            if (parameter.Key is MaxViewFlag) maxView = value;
         }
 
-        double timeout = Math.Round(Math.Min(leastTimeout(longest), start.Pacemaker.MaxTimeout.TotalSeconds), 3);
+        double timeout = Math.Round(Math.Min(minTimeoutFor(maxView), start.Pacemaker.MaxTimeout.TotalSeconds), 3);
         if (!knowsTimeout && timeout > start.Pacemaker.MinTimeout.TotalSeconds)
-            flags.Add(Entry(Timeout, FormattableString.Invariant($"{1000 * timeout:0}ms")));
-        return Over(written, flags, gains);
+            flags.Add(Entry(TimeoutFlag, FormattableString.Invariant($"{1000 * timeout:0}ms")));
+        return Override(written, flags, gains);
     }
 
-    private static YamlMapping Over(YamlMapping under, IReadOnlyList<YamlEntry> flags, IReadOnlyList<YamlEntry> gains)
+    private static YamlMapping Override(YamlMapping under, IReadOnlyList<YamlEntry> flags,
+        IReadOnlyList<YamlEntry> gains)
     {
         string key = ParameterFormat.Constants.Key;
         YamlMapping changed = flags.Aggregate(under, (all, flag) => Yaml.With(all, flag.Key.Text, flag.Value));
         return gains.Count == 0 ? changed : Yaml.With(changed, key, gains.Aggregate(
-            under.Find(key) as YamlMapping ?? new YamlMapping(Here, []),
+            under.Find(key) as YamlMapping ?? new YamlMapping(Origin, []),
             (all, gain) => Yaml.With(all, gain.Key.Text, gain.Value)));
     }
 
     private static YamlEntry Entry(string key, string value) => new(Yaml.Word(key), Yaml.Word(value));
 
-    private static UnknownParameter Ranged(string key, IEnumerable<double> levels) =>
+    private static UnknownParameter CreateUnknown(string key, IEnumerable<double> levels) =>
         new(key, [.. levels.Select(level => Math.Round(level, 3)).Distinct()]);
 
-    private static IEnumerable<double> Times(double value, params double[] factors) =>
+    private static IEnumerable<double> Multiples(double value, params double[] factors) =>
         factors.Select(factor => factor * value);
 
-    private static double Positive(double value, double otherwise) => value > 0 ? value : otherwise;
+    private static double PositiveOr(double value, double otherwise) => value > 0 ? value : otherwise;
 }

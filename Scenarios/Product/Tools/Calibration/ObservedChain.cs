@@ -18,23 +18,23 @@ internal sealed class ObservedChain
     /// <exception cref="ScenarioException">They are from several chains.</exception>
     public ObservedChain(IReadOnlyList<IReadOnlyList<Header>> files)
     {
-        Dictionary<ulong, Header> known = new(files.Sum(file => file.Count));
+        Dictionary<ulong, Header> merged = new(files.Sum(file => file.Count));
         headers.Capacity = files.Sum(file => file.Count);
         for (int file = 0; file < files.Count; file++)
         {
-            Dictionary<ulong, Header> lookup = new(files[file].Count);
+            Dictionary<ulong, Header> ofFile = new(files[file].Count);
             foreach (Header header in files[file])
             {
-                if (lookup.TryAdd(header.Height, header) || lookup[header.Height].Seconds == header.Seconds) continue;
+                if (ofFile.TryAdd(header.Height, header) || ofFile[header.Height].Seconds == header.Seconds) continue;
                 throw header.At.Error(FormattableString.Invariant($"height {header.Height} has another time in line ")
-                    + FormattableString.Invariant($"{lookup[header.Height].At.Line}; keep one chain per file"));
+                    + FormattableString.Invariant($"{ofFile[header.Height].At.Line}; keep one chain per file"));
             }
 
-            double ahead = Ahead(lookup, known);
-            foreach (Header header in lookup.Values)
+            double offset = EstimateClockOffset(ofFile, merged);
+            foreach (Header header in ofFile.Values)
             {
-                if (known.TryAdd(header.Height, ahead == 0 ? header : header with { Seconds = header.Seconds - ahead }))
-                    headers.Add((known[header.Height], file));
+                Header aligned = offset == 0 ? header : header with { Seconds = header.Seconds - offset };
+                if (merged.TryAdd(header.Height, aligned)) headers.Add((aligned, file));
             }
         }
 
@@ -51,10 +51,10 @@ internal sealed class ObservedChain
             ignored.Add((IgnoredAs.TooCoarse, "all block intervals: the times are rounded to seconds or tenths, which "
                 + "gives only the view time; export them with milliseconds"));
         else LeaveOutMisdated();
-        Blocks = Redated(all);
+        Blocks = InterpolateMisdated(all);
         Intervals = IsCoarse ? []
             : [.. Pairs.Select(pair => new BlockInterval(pair.Seconds, pair.To.View - pair.From.View))];
-        Speed = SpeedOf();
+        Speed = EstimateSpeed();
     }
 
     /// <summary>Caveats about the data.</summary>
@@ -110,12 +110,12 @@ internal sealed class ObservedChain
     private static void RejectViewJumps(Header[] all)
     {
         // The most views between consecutive blocks: a day of timeouts.
-        const ulong MostLost = 100_000;
+        const ulong MaxViewGap = 100_000;
         Header? last = null;
         foreach (Header header in all.Where(header => header.View is not null))
         {
             if (last is not null && (header.View <= last.View
-                || (header.Height == last.Height + 1 && header.View - last.View > MostLost)))
+                || (header.Height == last.Height + 1 && header.View - last.View > MaxViewGap)))
                 throw header.At.Error(FormattableString.Invariant(
                     $"view {header.View} cannot follow view {last.View} of height {last.Height}; keep the headers of ")
                     + "one network and one spork");
@@ -123,22 +123,23 @@ internal sealed class ObservedChain
         }
     }
 
-    private ChainSpeed? SpeedOf()
+    private ChainSpeed? EstimateSpeed()
     {
-        const double StoodStill = 10;
+        const double StallFactor = 10;
         (Header From, Header To)[] steps = [.. headers.Zip(headers.Skip(1))
             .Where(pair => pair.First.File == pair.Second.File)
             .Select(pair => (pair.First.Header, pair.Second.Header))
             .Where(step => step.Item2.Seconds >= step.Item1.Seconds)];
         if (steps.Length == 0) return null;
-        steps = WithLastPace(steps);
-        double usual = Math.Max(steps.Select(PerBlock).Order().ElementAt(steps.Length / 2), IsCoarse ? 1 : 0);
-        (Header From, Header To)[] moving = [.. steps.Where(step => PerBlock(step) < StoodStill * usual)];
-        double still = steps.Where(step => PerBlock(step) >= StoodStill * usual)
+        steps = KeepLatestRate(steps);
+        double usual = Math.Max(steps.Select(SecondsPerBlock).Order().ElementAt(steps.Length / 2), IsCoarse ? 1 : 0);
+        (Header From, Header To)[] moving = [.. steps.Where(step => SecondsPerBlock(step) < StallFactor * usual)];
+        double stalledSeconds = steps.Where(step => SecondsPerBlock(step) >= StallFactor * usual)
             .Sum(step => step.To.Seconds - step.From.Seconds);
         if (moving.Length == 0) return null;
-        if (still > 0)
-            notes.Add(FormattableString.Invariant($"the chain stalled for {still:N0} s, which the view time excludes"));
+        if (stalledSeconds > 0)
+            notes.Add(FormattableString.Invariant(
+                $"the chain stalled for {stalledSeconds:N0} s, which the view time excludes"));
         bool knowsViews = headers.TrueForAll(entry => entry.Header.View is not null);
         return new ChainSpeed(
             moving.Sum(step => knowsViews ? (double)(step.To.View!.Value - step.From.View!.Value)
@@ -150,45 +151,45 @@ internal sealed class ObservedChain
     /// Drops each long gap between headers whose block rate differs from that of the latest long gap. This keeps
     /// years-old data out of the rate.
     /// </summary>
-    private (Header From, Header To)[] WithLastPace((Header From, Header To)[] steps)
+    private (Header From, Header To)[] KeepLatestRate((Header From, Header To)[] steps)
     {
-        const ulong Many = 1_000;
-        const double Same = 0.1;
+        const ulong LongGapBlocks = 1_000;
+        const double RateTolerance = 0.1;
         if (Array.FindLast(steps, IsLong) is not { From: not null } last) return steps;
-        double pace = PerBlock(last);
+        double latestPerBlock = SecondsPerBlock(last);
         (Header From, Header To)[] same = [.. steps.Where(step =>
-            !IsLong(step) || Math.Abs(PerBlock(step) / pace - 1) < Same)];
+            !IsLong(step) || Math.Abs(SecondsPerBlock(step) / latestPerBlock - 1) < RateTolerance)];
         if (same.Length < steps.Length)
             notes.Add("the block rate changed; only periods count in which a block takes "
-                + FormattableString.Invariant($"about {pace:0.000} s, as in the latest"));
+                + FormattableString.Invariant($"about {latestPerBlock:0.000} s, as in the latest"));
         return same;
 
-        static bool IsLong((Header From, Header To) step) => step.To.Height - step.From.Height >= Many;
+        static bool IsLong((Header From, Header To) step) => step.To.Height - step.From.Height >= LongGapBlocks;
     }
 
-    private static double PerBlock((Header From, Header To) step) =>
+    private static double SecondsPerBlock((Header From, Header To) step) =>
         (step.To.Seconds - step.From.Seconds) / (step.To.Height - step.From.Height);
 
     /// <summary>The offset of a file's clock from that of the earlier files.</summary>
-    private double Ahead(Dictionary<ulong, Header> lookup, Dictionary<ulong, Header> known)
+    private double EstimateClockOffset(Dictionary<ulong, Header> ofFile, Dictionary<ulong, Header> merged)
     {
-        double[] ahead = [.. lookup.Values.Where(header => known.ContainsKey(header.Height))
-            .Select(header => header.Seconds - known[header.Height].Seconds).Order()];
-        if (ahead.Length == 0) return 0;
-        double median = ahead[ahead.Length / 2];
-        if (ahead[^1] - ahead[0] > SameClock)
-            throw lookup.Values.First().At.Error(
+        double[] offsets = [.. ofFile.Values.Where(header => merged.ContainsKey(header.Height))
+            .Select(header => header.Seconds - merged[header.Height].Seconds).Order()];
+        if (offsets.Length == 0) return 0;
+        double median = offsets[offsets.Length / 2];
+        if (offsets[^1] - offsets[0] > SameClock)
+            throw ofFile.Values.First().At.Error(
                 "this file and an earlier one have different times for the same heights, "
                 + "and no clock offset explains it; they are from two chains");
         if (median != 0)
-            notes.Add(lookup.Values.First().At.File
+            notes.Add(ofFile.Values.First().At.File
                 + FormattableString.Invariant($": its clock is {Math.Abs(median):F3} s ")
                 + $"{(median > 0 ? "ahead of" : "behind")} that of the earlier files; the offset was removed");
         return median;
     }
 
     /// <summary>The blocks, with unusable timestamps interpolated.</summary>
-    private Header[] Redated(Header[] all)
+    private Header[] InterpolateMisdated(Header[] all)
     {
         if (headers.Count is 0 || headers.Count == all.Length) return all;
         int next = 0;
@@ -198,8 +199,8 @@ internal sealed class ObservedChain
             Header before = headers[Math.Max(0, next - 1)].Header;
             Header after = headers[Math.Min(next, headers.Count - 1)].Header;
             double blocks = Math.Max(1, after.Height - before.Height);
-            double part = next == 0 ? 0 : (header.Height - before.Height) / blocks;
-            return header with { Seconds = before.Seconds + Math.Min(1, part) * (after.Seconds - before.Seconds) };
+            double fraction = next == 0 ? 0 : (header.Height - before.Height) / blocks;
+            return header with { Seconds = before.Seconds + Math.Min(1, fraction) * (after.Seconds - before.Seconds) };
         })];
     }
 
@@ -209,8 +210,9 @@ internal sealed class ObservedChain
         LeaderClocks clocks = new([.. Pairs]);
         notes.AddRange(clocks.Wrong.Select(wrong => wrong.ToString()));
         HashSet<string?> skewed = new(clocks.Wrong.Select(wrong => wrong.Leader));
-        if (headers.RemoveAll(entry => skewed.Contains(entry.Header.Proposer)) is > 0 and var own)
-            ignored.Add((IgnoredAs.Misdated, $"the times of {Words.Count(own, "block")}: proposer with clock skew"));
+        if (headers.RemoveAll(entry => skewed.Contains(entry.Header.Proposer)) is > 0 and var bySkewed)
+            ignored.Add((IgnoredAs.Misdated,
+                $"the times of {Words.Count(bySkewed, "block")}: proposer with clock skew"));
         int others = headers.RemoveAll(entry => clocks.Misdated.Contains(entry.Header));
         if (others > 0)
             ignored.Add((IgnoredAs.Misdated, $"the times of {Words.Count(others, "block")}: far closer to a neighbour "

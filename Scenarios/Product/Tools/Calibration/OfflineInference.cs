@@ -8,17 +8,17 @@ namespace FlowSim.Scenarios.Calibration;
 internal sealed class OfflineInference
 {
     /// <summary>A view that takes this many median block intervals counts as a stall.</summary>
-    private const double StoodStill = 10;
+    private const double StallFactor = 10;
 
     /// <summary>
     /// The tolerated false attributions per outage: the expected number of online nodes that, by chance, propose no
     /// block during the outage.
     /// </summary>
-    private const double Mistaken = 0.05;
+    private const double MaxFalseAttributions = 0.05;
 
     /// <summary>The log likelihood ratio needed to infer an outage from missed turns. It is high because a week has a
     /// million possible start times.</summary>
-    private static readonly double Clear = Math.Log(2e7);
+    private static readonly double MinEvidence = Math.Log(2e7);
 
     private readonly IReadOnlyList<Header> blocks;
     private readonly List<Absence> absences = [];
@@ -28,7 +28,7 @@ internal sealed class OfflineInference
     /// <summary>
     /// For each missed leader turn, the number of nodes that were offline then, according to the outages found so far.
     /// </summary>
-    private readonly int[] away;
+    private readonly int[] offlineAtTurn;
 
     /// <summary>Infers the outages.</summary>
     /// <param name="blocks">Blocks with views and leaders, by height. Some may be missing.</param>
@@ -39,28 +39,29 @@ internal sealed class OfflineInference
         (Header From, Header To)[] steps = [.. blocks.Zip(blocks.Skip(1))
             .Where(step => step.Second.Height == step.First.Height + 1)];
         Views = steps.Aggregate(0UL, (sum, step) => sum + step.To.View!.Value - step.From.View!.Value);
-        double usual = Middle(steps.Select(step => step.To.Seconds - step.From.Seconds));
+        double median = MedianOf(steps.Select(step => step.To.Seconds - step.From.Seconds));
         foreach ((Header from, Header to) in steps)
         {
             ulong lost = to.View!.Value - from.View!.Value - 1;
-            if (to.Seconds - from.Seconds > StoodStill * usual * (lost + 1))
+            if (to.Seconds - from.Seconds > StallFactor * median * (lost + 1))
                 absences.Add(new Absence(null, Leaders.Count / 3 + 1, from.Seconds, to.Seconds) { IsHalt = true });
             // An offline leader also orphans the previous block, whose votes were sent to it.
             else for (ulong turn = 1; turn < Math.Max(2, lost) && lost > 0; turn++)
                 missed.Add(new MissedTurn(from.View.Value + turn, from.Seconds));
         }
 
-        away = new int[missed.Count];
+        offlineAtTurn = new int[missed.Count];
         Unexplained = missed.Count;
-        silences = [.. Silences().Select(entry => new Silence(entry.Leader, entry.From, entry.Until,
-                TurnsBefore(turn => turn.View <= entry.From.View), TurnsBefore(turn => turn.View < entry.Until.View)))
+        silences = [.. FindSilences().Select(entry => new Silence(entry.Leader, entry.From, entry.Until,
+                CountTurnsBefore(turn => turn.View <= entry.From.View),
+                CountTurnsBefore(turn => turn.View < entry.Until.View)))
             .Where(silence => silence.End > silence.First && missed[silence.End - 1].View
-                - missed[silence.First].View >= MinBetween)];
-        absences.ForEach(Explain);
-        while (Clearest() is { } found) Add(found);
-        Several().ForEach(Add);
+                - missed[silence.First].View >= MinSilentViews)];
+        absences.ForEach(Attribute);
+        while (FindLikeliestOutage() is { } found) Add(found);
+        FindBursts().ForEach(Add);
         absences.Sort((absence, other) => (absence.From, absence.Node).CompareTo((other.From, other.Node)));
-        Late = [.. LateLeaders()];
+        Late = [.. FindLateLeaders()];
     }
 
     /// <summary>The distinct proposers.</summary>
@@ -80,22 +81,22 @@ internal sealed class OfflineInference
     /// <summary>The number of missed leader turns that no outage explains.</summary>
     public int Unexplained { get; private set; }
 
-    private double PerView => 1.0 / Leaders.Count;
+    private double LeaderChance => 1.0 / Leaders.Count;
 
     /// <summary>
     /// The shortest outage, in views, that can be attributed to a node. An outage extends beyond its first and last
     /// missed turn, so this adds the mean gap between a node's turns at each end.
     /// </summary>
-    public double ShortestNamed => MinBetween + 2 * Leaders.Count;
+    public double ShortestNamed => MinSilentViews + 2 * Leaders.Count;
 
     /// <summary>
     /// The fewest views that an outage's missed turns must span to identify the offline node. An online node is
     /// unlikely to propose nothing for so long.
     /// </summary>
-    private double MinBetween => Leaders.Count * Math.Log(Leaders.Count / Mistaken);
+    private double MinSilentViews => Leaders.Count * Math.Log(Leaders.Count / MaxFalseAttributions);
 
     /// <summary>Binary search: the index of the first missed turn that fails the predicate.</summary>
-    private int TurnsBefore(Predicate<MissedTurn> isBefore)
+    private int CountTurnsBefore(Predicate<MissedTurn> isBefore)
     {
         (int low, int high) = (0, missed.Count);
         while (low < high)
@@ -110,88 +111,89 @@ internal sealed class OfflineInference
     private void Add(Absence absence)
     {
         absences.Add(absence);
-        Explain(absence);
+        Attribute(absence);
     }
 
-    private void Explain(Absence absence)
+    private void Attribute(Absence absence)
     {
-        int end = TurnsBefore(turn => turn.Seconds <= absence.Until);
-        for (int i = TurnsBefore(turn => turn.Seconds < absence.From); i < end; i++)
+        int end = CountTurnsBefore(turn => turn.Seconds <= absence.Until);
+        for (int i = CountTurnsBefore(turn => turn.Seconds < absence.From); i < end; i++)
         {
-            if (away[i] == 0) Unexplained--;
-            away[i] += absence.Nodes;
+            if (offlineAtTurn[i] == 0) Unexplained--;
+            offlineAtTurn[i] += absence.Nodes;
         }
 
         foreach (Silence silence in silences)
         {
             double share = absence.ShareOf(silence.From.Seconds, silence.Until.Seconds);
             if (!(share > 0)) continue;
-            silence.Explained += absence.Nodes * share;
-            silence.IsTaken |= absence.Matches(silence.Leader);
+            silence.MeanOffline += absence.Nodes * share;
+            silence.HasOutage |= absence.Matches(silence.Leader);
         }
     }
 
     /// <summary>The outage that best explains the missed turns, given the known outages; null if none is
     /// significant.</summary>
-    private Absence? Clearest()
+    private Absence? FindLikeliestOutage()
     {
-        double others = Math.Max(1, Unexplained) / (double)Math.Max(1, Views);
-        double[] weights = [.. Enumerable.Range(0, away.DefaultIfEmpty().Max() + 1)
-            .Select(nodes => Math.Log(1 + PerView / (others + nodes * PerView)))];
-        (double Evidence, Silence? Found) best = (Clear, null);
-        foreach (Silence silence in silences.Where(silence => !silence.IsTaken))
+        double backgroundRate = Math.Max(1, Unexplained) / (double)Math.Max(1, Views);
+        double[] weights = [.. Enumerable.Range(0, offlineAtTurn.DefaultIfEmpty().Max() + 1)
+            .Select(nodes => Math.Log(1 + LeaderChance / (backgroundRate + nodes * LeaderChance)))];
+        (double Evidence, Silence? Found) best = (MinEvidence, null);
+        foreach (Silence silence in silences.Where(silence => !silence.HasOutage))
         {
-            double own = (silence.Until.View!.Value - silence.From.View!.Value) * PerView;
+            double expectedTurns = (silence.Until.View!.Value - silence.From.View!.Value) * LeaderChance;
             // Skip this period without proposals if too few leader turns were missed: a node outside the committee
             // proposes nothing either, but misses no turns.
-            if (silence.End - silence.First - silence.Explained * own < own / 2) continue;
+            double unexplainedTurns = silence.End - silence.First - silence.MeanOffline * expectedTurns;
+            if (unexplainedTurns < expectedTurns / 2) continue;
             double evidence = 0;
-            for (int i = silence.First; i < silence.End; i++) evidence += weights[away[i]];
+            for (int i = silence.First; i < silence.End; i++) evidence += weights[offlineAtTurn[i]];
             if (evidence > best.Evidence) best = (evidence, silence);
         }
 
         if (best.Found is not { } found) return null;
-        found.IsTaken = true;
+        found.HasOutage = true;
         return new Absence(found.Leader, 1, (found.From.Seconds + missed[found.First].Seconds) / 2,
             (missed[found.End - 1].Seconds + found.Until.Seconds) / 2);
     }
 
     /// <summary>Periods in which a leader proposed no block.</summary>
-    private IEnumerable<(string Leader, Header From, Header Until)> Silences()
+    private IEnumerable<(string Leader, Header From, Header Until)> FindSilences()
     {
         var last = Leaders.ToDictionary(leader => leader, _ => blocks[0]);
         foreach (Header block in blocks)
         {
-            if (block.View - last[block.Proposer!].View >= MinBetween)
+            if (block.View - last[block.Proposer!].View >= MinSilentViews)
                 yield return (block.Proposer!, last[block.Proposer!], block);
             last[block.Proposer!] = block;
         }
 
         foreach ((string leader, Header from) in last)
         {
-            if (blocks[^1].View - from.View >= MinBetween) yield return (leader, from, blocks[^1]);
+            if (blocks[^1].View - from.View >= MinSilentViews) yield return (leader, from, blocks[^1]);
         }
     }
 
     /// <summary>Bursts of missed turns so dense that several unidentified nodes must have been offline.</summary>
-    private List<Absence> Several()
+    private List<Absence> FindBursts()
     {
-        const int Fewest = 8;
-        ulong near = (ulong)Math.Max(2, Leaders.Count / 3);
+        const int MinCount = 8;
+        ulong maxGap = (ulong)Math.Max(2, Leaders.Count / 3);
         List<Absence> found = [];
         List<MissedTurn> group = [];
-        foreach (MissedTurn turn in missed.Where((_, i) => away[i] == 0))
+        foreach (MissedTurn turn in missed.Where((_, i) => offlineAtTurn[i] == 0))
         {
-            if (group.Count > 0 && turn.View - group[^1].View > near) Close();
+            if (group.Count > 0 && turn.View - group[^1].View > maxGap) CloseBurst();
             group.Add(turn);
         }
 
-        Close();
+        CloseBurst();
         return found;
 
-        void Close()
+        void CloseBurst()
         {
-            if (group.Count >= Fewest)
+            if (group.Count >= MinCount)
             {
                 double nodes = Leaders.Count * (group.Count - 1.0) / (group[^1].View - group[0].View);
                 found.Add(new Absence(null, Math.Max(1, (int)Math.Round(nodes)), group[0].Seconds, group[^1].Seconds));
@@ -206,28 +208,29 @@ internal sealed class OfflineInference
     /// own clock skew does not affect that time. Leaders are compared by the upper quartile of these times, as the
     /// block-time controllers determine the lower half.
     /// </summary>
-    private IEnumerable<(string, double)> LateLeaders()
+    private IEnumerable<(string, double)> FindLateLeaders()
     {
-        const int Fewest = 20;
-        const double Least = 0.05;
-        const double Apart = 5;
-        const double Upper = 0.75;
+        const int MinCount = 20;
+        const double MinDelaySeconds = 0.05;
+        const double MinDeviations = 5;
+        const double UpperQuartile = 0.75;
         (string Leader, double Seconds)[] leaders = [.. blocks.Zip(blocks.Skip(1), blocks.Skip(2))
             .Where(three => three.Third.View == three.First.View + 2)
             .GroupBy(three => three.Second.Proposer!, three => three.Third.Seconds - three.First.Seconds)
-            .Where(group => group.Count() >= Fewest).Select(group => (group.Key, At(Upper, group)))];
+            .Where(group => group.Count() >= MinCount).Select(group => (group.Key, Quantile(UpperQuartile, group)))];
         if (leaders.Length < 3) yield break;
-        double usual = Middle(leaders.Select(leader => leader.Seconds));
-        double scatter = Middle(leaders.Select(leader => Math.Abs(leader.Seconds - usual)));
+        double median = MedianOf(leaders.Select(leader => leader.Seconds));
+        double scatter = MedianOf(leaders.Select(leader => Math.Abs(leader.Seconds - median)));
         foreach ((string leader, double seconds) in leaders.OrderByDescending(leader => leader.Seconds))
         {
-            if (seconds - usual > Math.Max(Least, Apart * scatter)) yield return (leader, seconds - usual);
+            if (seconds - median > Math.Max(MinDelaySeconds, MinDeviations * scatter))
+                yield return (leader, seconds - median);
         }
     }
 
-    private static double Middle(IEnumerable<double> values) => At(0.5, values);
+    private static double MedianOf(IEnumerable<double> values) => Quantile(0.5, values);
 
-    private static double At(double share, IEnumerable<double> values)
+    private static double Quantile(double share, IEnumerable<double> values)
     {
         double[] sorted = [.. values.Order()];
         return sorted.Length == 0 ? 0 : sorted[(int)(share * (sorted.Length - 1))];
@@ -237,10 +240,10 @@ internal sealed class OfflineInference
     private sealed record Silence(string Leader, Header From, Header Until, int First, int End)
     {
         /// <summary>The mean number of nodes offline during this period, in the outages found so far.</summary>
-        public double Explained { get; set; }
+        public double MeanOffline { get; set; }
 
         /// <summary>Whether an outage of this leader has already been found in this period.</summary>
-        public bool IsTaken { get; set; }
+        public bool HasOutage { get; set; }
     }
 
     /// <summary>A view whose leader was offline.</summary>

@@ -5,10 +5,11 @@ using static System.FormattableString;
 namespace FlowSim.Scenarios.Calibration;
 
 /// <summary>Generates a scenario from a recorded period and the outages inferred from its headers.</summary>
-/// <param name="who">The inferred leaders and outages.</param>
+/// <param name="inference">The inferred leaders and outages.</param>
 /// <param name="profile">The profile, as a scenario refers to it.</param>
 /// <param name="epoch">The profile's epoch plan.</param>
-internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference who, string profile, EpochPlan epoch)
+internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference inference, string profile,
+    EpochPlan epoch)
 {
     /// <summary>The name of the parameter set with the profile's parameters.</summary>
     public const string AsItWas = "as-it-was";
@@ -22,7 +23,7 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference wh
     private const double OutageSeconds = 60;
 
     private const string NodesHeader = "id,role,weight,region,operator";
-    private const string NodesRest = ",consensus,100,,";
+    private const string ColumnsAfterId = ",consensus,100,,";
 
     private readonly double start = blocks[0].Seconds;
 
@@ -37,22 +38,23 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference wh
     {
         get
         {
-            const double Near = 0.01;
+            const double Tolerance = 0.01;
             double planned = epoch.TargetSeconds / (double)epoch.Views;
-            double halted = who.Absences.Where(absence => absence.IsHalt).Sum(absence => absence.Seconds);
-            double moving = (Seconds - halted) / Math.Max(1, who.Views);
-            double whole = Seconds / (double)Math.Max(1, who.Views);
-            return moving * (1 - Near) < planned && planned < whole * (1 + Near) ? planned : moving;
+            double halted = inference.Absences.Where(absence => absence.IsHalt).Sum(absence => absence.Seconds);
+            double withoutStalls = (Seconds - halted) / Math.Max(1, inference.Views);
+            double withStalls = Seconds / (double)Math.Max(1, inference.Views);
+            return withoutStalls * (1 - Tolerance) < planned && planned < withStalls * (1 + Tolerance) ? planned
+                : withoutStalls;
         }
     }
 
     /// <summary>The proposers as a CSV node list, to which users can add regions and operators.</summary>
-    public string Nodes => string.Concat(who.Leaders.Select(leader => $"{Quote.Csv(leader)}{NodesRest}\n")
+    public string Nodes => string.Concat(inference.Leaders.Select(leader => $"{Quote.Csv(leader)}{ColumnsAfterId}\n")
         .Prepend($"{NodesHeader}\n"));
 
     /// <summary>Whether a node list is unedited output of <see cref="Nodes"/>.</summary>
     public static bool IsAsWritten(string nodes) => nodes.TrimEnd().Split('\n') is [NodesHeader, .. var rows]
-        && Array.TrueForAll(rows, row => row.EndsWith(NodesRest, StringComparison.Ordinal));
+        && Array.TrueForAll(rows, row => row.EndsWith(ColumnsAfterId, StringComparison.Ordinal));
 
     /// <summary>The scenario file.</summary>
     /// <param name="command">The command that writes it.</param>
@@ -62,8 +64,8 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference wh
     public string Text(string command, string nodes, string? flags, int seeds)
     {
         long target = Math.Max(1, (long)Math.Round(epoch.Views * ViewSeconds));
-        string[] faults = [.. who.Absences.Select(FaultOf), .. who.Late.Select(LateOf)];
-        double share = who.Unexplained / (double)Math.Max(1, who.Views);
+        string[] faults = [.. inference.Absences.Select(FaultOf), .. inference.Late.Select(SlowLinkOf)];
+        double share = inference.Unexplained / (double)Math.Max(1, inference.Views);
         string[] lines =
         [
             YamlEdit.Comment($"Written by: {command}").TrimEnd(),
@@ -99,12 +101,12 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference wh
         long until = Math.Max(from + 1, (long)(absence.Until - start));
         // Unidentified nodes are drawn at random and may already be offline. So use a pause fault, which allows that
         // overlap, unlike a crash fault.
-        string away = absence.Node is { } node ? $"crash: {{ nodes: [{Quote.Yaml(node)}] }}"
+        string fault = absence.Node is { } node ? $"crash: {{ nodes: [{Quote.Yaml(node)}] }}"
             : Invariant($"pause: {{ role: consensus, count: {absence.Nodes} }}");
-        return Invariant($"{{ {away}, during: {from}s..{until}s }}");
+        return Invariant($"{{ {fault}, during: {from}s..{until}s }}");
     }
 
-    private static string LateOf((string Leader, double Seconds) late) => Invariant(
+    private static string SlowLinkOf((string Leader, double Seconds) late) => Invariant(
         $"{{ slow-link: {{ extra: {1000 * late.Seconds:0}ms }}, from: {{ nodes: [{Quote.Yaml(late.Leader)}] }}, ")
         + "during: 0s.. }";
 }

@@ -28,7 +28,7 @@ internal sealed record PingPath(string File, string Host, List<double> Times)
 /// <remarks>Words differ by language, so a reply is recognized by its form: an address and a single time.</remarks>
 internal sealed class PingLog(DataUse use)
 {
-    private const int Max = 10_000_000;
+    private const int MaxPings = 10_000_000;
     private const int LongestLine = 500;
 
     /// <summary>
@@ -51,13 +51,13 @@ internal sealed class PingLog(DataUse use)
         @"(?<![0-9.])[0-9]{1,3}(\.[0-9]{1,3}){3}(?![-\w]|\.\w)|(?<![\w:])[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,8}",
         RegexOptions.ExplicitCapture);
 
-    private static readonly Regex Named = new(@"^(?<host>\S+) +: \[|\bfrom (?<host>[^\s:]+)|\btime[=<]",
+    private static readonly Regex NamedHost = new(@"^(?<host>\S+) +: \[|\bfrom (?<host>[^\s:]+)|\btime[=<]",
         RegexOptions.ExplicitCapture);
 
     private static readonly Regex Banner = new(@"\bping(ing)?\b|пакетами|icmp_seq", RegexOptions.IgnoreCase);
 
     private readonly List<PingPath> paths = [];
-    private readonly Dictionary<(string File, string Host), PingPath> open = [];
+    private readonly Dictionary<(string File, string Host), PingPath> currentPaths = [];
     private int count;
 
     public bool IsEmpty => count == 0;
@@ -75,7 +75,7 @@ internal sealed class PingLog(DataUse use)
             if (ReplyIn(line) is not var (host, time))
             {
                 // A non-reply line with an address marks the start or end of a ping run, perhaps from another machine.
-                if (line.Length <= LongestLine && AddressIn(line) is { } named) open.Remove((file.Name, named));
+                if (line.Length <= LongestLine && AddressIn(line) is { } named) currentPaths.Remove((file.Name, named));
             }
             else if (line.Contains("DUP"))
                 use.Ignore(IgnoredAs.DuplicateReply, file.Name, $"{file.Name}: a duplicate reply from {host}");
@@ -85,11 +85,11 @@ internal sealed class PingLog(DataUse use)
 
     public void Add(string file, string host, double time)
     {
-        if (++count > Max)
+        if (++count > MaxPings)
             throw new ScenarioException(FormattableString.Invariant(
-                $"{file}: more than {Max:N0} pings; 1,000 per path are enough"));
-        if (!open.TryGetValue((file, host), out PingPath? path))
-            paths.Add(open[(file, host)] = path = new PingPath(file, host, []));
+                $"{file}: more than {MaxPings:N0} pings; 1,000 per path are enough"));
+        if (!currentPaths.TryGetValue((file, host), out PingPath? path))
+            paths.Add(currentPaths[(file, host)] = path = new PingPath(file, host, []));
         path.Times.Add(time);
     }
 
@@ -97,20 +97,21 @@ internal sealed class PingLog(DataUse use)
     public IReadOnlyList<PingPath> Usable()
     {
         List<PingPath> usable = [];
-        foreach (PingPath path in paths.GroupBy(path => (path.File, path.Host)).SelectMany(Joined))
+        foreach (PingPath path in paths.GroupBy(path => (path.File, path.Host)).SelectMany(MergeRuns))
         {
-            string what = FormattableString.Invariant($"{path.File}: {path.Times.Count:N0} ping")
+            string description = FormattableString.Invariant($"{path.File}: {path.Times.Count:N0} ping")
                 + (path.Times.Count == 1 ? "" : "s")
                 + (path.Host.Length == 0 ? "" : $" ({DataUse.Excerpt(path.Host)})");
             if (path.Times.Count < Pings.Min)
                 use.Ignore(IgnoredAs.TooFew, path.File,
-                    FormattableString.Invariant($"{what}: too few; a path needs {Pings.Min}"));
+                    FormattableString.Invariant($"{description}: too few; a path needs {Pings.Min}"));
             else if (path.Rounding > CoarsestRounding)
-                use.Ignore(IgnoredAs.TooCoarse, path.File, $"{what}: the times are too coarse to show jitter; use a "
+                use.Ignore(IgnoredAs.TooCoarse, path.File,
+                    $"{description}: the times are too coarse to show jitter; use a "
                     + "ping that prints fractions of a millisecond, or a path of 20 ms or more");
             else
             {
-                use.Use($"{what}, median {path.Median:0.###} ms, for jitter");
+                use.Use($"{description}, median {path.Median:0.###} ms, for jitter");
                 usable.Add(path);
             }
         }
@@ -119,13 +120,14 @@ internal sealed class PingLog(DataUse use)
     }
 
     /// <summary>Merges the ping runs to one host into one path where their medians agree.</summary>
-    private static IEnumerable<PingPath> Joined(IEnumerable<PingPath> runs)
+    private static IEnumerable<PingPath> MergeRuns(IEnumerable<PingPath> runs)
     {
-        const double Same = 1.1;
+        const double MaxMedianRatio = 1.1;
         (double Median, PingPath? Path) joined = (0, null);
         foreach ((double median, PingPath run) in runs.Select(run => (run.Median, run)).OrderBy(run => run.Median))
         {
-            if (joined.Path is not null && median <= Same * joined.Median) joined.Path.Times.AddRange(run.Times);
+            if (joined.Path is not null && median <= MaxMedianRatio * joined.Median)
+                joined.Path.Times.AddRange(run.Times);
             else
             {
                 if (joined.Path is not null) yield return joined.Path;
@@ -140,7 +142,7 @@ internal sealed class PingLog(DataUse use)
     {
         if (line.Length > LongestLine || Time.Matches(line) is not [var time]) return null;
         string? host = AddressIn(line[..time.Index])
-            ?? (Named.Match(line) is { Success: true } named ? named.Groups["host"].Value : null);
+            ?? (NamedHost.Match(line) is { Success: true } named ? named.Groups["host"].Value : null);
         return host is null ? null
             : (host, double.Parse(time.Groups["ms"].Value.Replace(',', '.'), CultureInfo.InvariantCulture));
     }

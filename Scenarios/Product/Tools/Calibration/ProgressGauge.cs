@@ -14,22 +14,23 @@ internal sealed class ProgressGauge
     private const double StallViews = 10;
 
     private readonly MetricSample[] points;
+    /// <summary>For each interval between two points, whether the gauge rose at about its usual rate.</summary>
     private readonly bool[] isRegular;
 
     public ProgressGauge(MetricSeries series)
     {
         Series = series;
-        MetricSample[] set = [.. series.Samples.Where(sample => sample.Value > 0)];
-        Zeros = series.Samples.Count - set.Length;
+        MetricSample[] nonZero = [.. series.Samples.Where(sample => sample.Value > 0)];
+        Zeros = series.Samples.Count - nonZero.Length;
         // Keep the first sample of each value. Skip an initial value that repeats, as its age is unknown.
-        points = [.. set.Where((sample, i) => i > 0 ? sample.Value != set[i - 1].Value
-            : set.Length == 1 || sample.Value != set[1].Value)];
+        points = [.. nonZero.Where((sample, i) => i > 0 ? sample.Value != nonZero[i - 1].Value
+            : nonZero.Length == 1 || sample.Value != nonZero[1].Value)];
         isRegular = new bool[Math.Max(0, points.Length - 1)];
         int lag = Math.Clamp(isRegular.Length / 4, 1, Window);
-        double[] paces = [.. points.Zip(points.Skip(lag), (from, to) => (to.Seconds - from.Seconds)
-            / (to.Value - from.Value)).Where(pace => pace > 0 && double.IsFinite(pace)).Order()];
-        if (paces.Length == 0) return;
-        double usual = paces[paces.Length / 2];
+        double[] viewTimes = [.. points.Zip(points.Skip(lag), (from, to) => (to.Seconds - from.Seconds)
+            / (to.Value - from.Value)).Where(viewTime => viewTime > 0 && double.IsFinite(viewTime)).Order()];
+        if (viewTimes.Length == 0) return;
+        double medianViewTime = viewTimes[viewTimes.Length / 2];
         double step = points.Zip(points.Skip(1), (from, to) => to.Seconds - from.Seconds).Order()
             .ElementAt((isRegular.Length - 1) / 2);
         Change = RateChange.In(points, step);
@@ -37,21 +38,23 @@ internal sealed class ProgressGauge
         for (int i = 0; i < isRegular.Length; i++)
         {
             double rise = points[i + 1].Value - points[i].Value, time = points[i + 1].Seconds - points[i].Seconds;
-            isRegular[i] = rise > 0
-                && Math.Abs(time - rise * usual) <= Math.Max(Math.Max(StallViews * usual, 1.5 * step), time / 4);
+            double tolerance = Math.Max(Math.Max(StallViews * medianViewTime, 1.5 * step), time / 4);
+            isRegular[i] = rise > 0 && Math.Abs(time - rise * medianViewTime) <= tolerance;
             if (isRegular[i]) (views, seconds) = (views + rise, seconds + time);
         }
 
         bool knowsViews = series.Name is MetricSamples.View;
         ChainSpeed regular = new(views, knowsViews, seconds);
-        ChainSpeed whole = new(points[^1].Value - points[0].Value, knowsViews, points[^1].Seconds - points[0].Seconds);
+        ChainSpeed endToEnd =
+            new(points[^1].Value - points[0].Value, knowsViews, points[^1].Seconds - points[0].Seconds);
         if (views <= 0) return;
         // Prefer the rate from first to last sample if it is nearer the median rate: it is correct for a node that
         // caught up completely.
-        Speed = whole.Views > 0 && Math.Abs(whole.PerView - usual) < Math.Abs(regular.PerView - usual)
-            ? whole
+        Speed = endToEnd.Views > 0
+            && Math.Abs(endToEnd.PerView - medianViewTime) < Math.Abs(regular.PerView - medianViewTime)
+            ? endToEnd
             : regular;
-        double idle = set[^1].Seconds - set[0].Seconds - Speed.Seconds;
+        double idle = nonZero[^1].Seconds - nonZero[0].Seconds - Speed.Seconds;
         IdleSeconds = idle > 2 * step ? idle : 0;
     }
 
@@ -80,12 +83,12 @@ internal sealed class ProgressGauge
     /// </summary>
     public bool IsFarBehind(ProgressGauge other)
     {
-        const double Far = 100_000, FarOnYoungChain = 1_000;
-        (MetricSample ownSample, MetricSample theirs) = (points[^1], other.points[^1]);
+        const double MaxLag = 100_000, MaxLagOnYoungChain = 1_000;
+        (MetricSample ownSample, MetricSample otherSample) = (points[^1], other.points[^1]);
         // The series may end at different times, and the rate in between is known only roughly.
-        double between = (ownSample.Seconds - theirs.Seconds) / other.Speed!.PerView;
-        double gap = theirs.Value + between - ownSample.Value - Math.Abs(between);
-        return gap > Math.Clamp(ownSample.Value, FarOnYoungChain, Far);
+        double stepsBetween = (ownSample.Seconds - otherSample.Seconds) / other.Speed!.PerView;
+        double gap = otherSample.Value + stepsBetween - ownSample.Value - Math.Abs(stepsBetween);
+        return gap > Math.Clamp(ownSample.Value, MaxLagOnYoungChain, MaxLag);
     }
 
     /// <summary>Whether the node is known to have been stuck, offline or catching up at the given time.</summary>
@@ -96,9 +99,9 @@ internal sealed class ProgressGauge
         if (seconds < Series.Samples[0].Seconds || seconds > Series.Samples[^1].Seconds) return false;
         int at = Array.BinarySearch(points, new MetricSample(seconds, 0),
             Comparer<MetricSample>.Create((sample, other) => sample.Seconds.CompareTo(other.Seconds)));
-        int step = at >= 0 ? Math.Clamp(at - 1, 0, isRegular.Length - 1) : ~at - 1;
-        if (step < 0 || step >= isRegular.Length || !isRegular[step]) return true;
+        int interval = at >= 0 ? Math.Clamp(at - 1, 0, isRegular.Length - 1) : ~at - 1;
+        if (interval < 0 || interval >= isRegular.Length || !isRegular[interval]) return true;
         // An interval with a normal mean rate can still hide a node that was stuck and then caught up.
-        return at < 0 && seconds - points[step].Seconds > StaleAfter;
+        return at < 0 && seconds - points[interval].Seconds > StaleAfter;
     }
 }

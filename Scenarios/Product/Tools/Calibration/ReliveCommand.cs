@@ -28,7 +28,7 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
     private const string Page = "relive";
 
     /// <summary>The minimum number of consecutive headers.</summary>
-    private const int Min = 100;
+    private const int MinHeaders = 100;
 
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
@@ -40,45 +40,47 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
     {
         if (MeasuredData.Of(files, error, cancel) is not { } data) return ExitCode.Interrupted;
         data.IgnoreAllButHeaders();
-        foreach (IgnoredData ignored in data.Use.Ignored.Where(_ => data.Chain.Blocks.Count < Min))
+        foreach (IgnoredData ignored in data.Use.Ignored.Where(_ => data.Chain.Blocks.Count < MinHeaders))
             error.Write($"note: ignored {ignored}\n");
-        RejectSilent(data.Chain.Blocks);
-        (IReadOnlyList<Header> blocks, double ofSeconds, string? gap) = ContiguousHeaders.Of(data.Chain.Blocks, Min);
+        RejectIncomplete(data.Chain.Blocks);
+        (IReadOnlyList<Header> blocks, double totalSeconds, string? gap) =
+            ContiguousHeaders.Of(data.Chain.Blocks, MinHeaders);
         if (gap is not null) data.Use.Ignore(IgnoredAs.TooFew, "", FormattableString.Invariant(
             $"{data.Chain.Blocks.Count - blocks.Count:N0} headers outside the longest complete stretch"));
         List<string> notes = [.. data.Chain.NotesOfFiles, .. gap is null ? (string[])[] : [gap]];
         blocks = WithValidIds(blocks, notes);
-        Profile fitted = Profile.Read(profile.File);
-        OfflineInference who = new(blocks);
-        PastDays days = new(blocks, who, profile.Name,
-            EpochFormat.Section.Read(fitted.Model.Find(ModelFormat.Epoch.Key)!));
+        Profile baseProfile = Profile.Read(profile.File);
+        OfflineInference inference = new(blocks);
+        PastDays days = new(blocks, inference, profile.Name,
+            EpochFormat.Section.Read(baseProfile.Model.Find(ModelFormat.Epoch.Key)!));
         string nodes = $"{Path.GetFileNameWithoutExtension(options.File)}-nodes.csv";
-        string list = Path.Combine(options.Out, nodes);
-        bool isEdited = IsEdited(list, who.Leaders);
+        string nodeList = Path.Combine(options.Out, nodes);
+        bool isEdited = IsEdited(nodeList, inference.Leaders);
         ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         results.Reserve(options.File, ResultsFolder.FilesOf(Page));
         NewFile.Reserve([options.File]);
-        if (isEdited) error.Write($"note: {list} was edited, and is used as it is\n");
-        else NewFile.Overwrite(list, stream => stream.Write(Encoding.UTF8.GetBytes(days.Nodes)));
+        if (isEdited) error.Write($"note: {nodeList} was edited, and is used as it is\n");
+        else NewFile.Overwrite(nodeList, stream => stream.Write(Encoding.UTF8.GetBytes(days.Nodes)));
         NewFile.ReplaceText(options.File, days.Text(command, nodes, flags, seeds));
-        ReliveText text = new(blocks, gap is null ? null : ofSeconds, who, days);
+        ReliveText text = new(blocks, gap is null ? null : totalSeconds, inference, days);
         foreach (string note in notes) error.Write($"note: {note}\n");
         output.Write($"{text.Lead}\n");
         data.Use.Write(output);
         Batch batch = new(ScenarioFile.Load(options.File), options, output, error, columns) { PrintsPage = false };
         Measurement[] runs = [];
         IReadOnlyList<string> difference = [];
-        foreach (ScenarioRuns on in batch.Simulate(batch.Plan, cancel))
+        foreach (ScenarioRuns simulated in batch.Simulate(batch.Plan, cancel))
         {
-            runs = on.Measured;
-            ScenarioOutcome outcome = Evaluator.Evaluate(on);
-            ScenarioResult frame = Evaluator.CommonOutcome(on).Result;
-            ComposedAnswer said = ResultText.Of(flags is null ? frame : outcome.Result, batch.Terminal.Context);
-            if (flags is not null) difference = [said.Answer, .. said.Details, .. said.Drawbacks];
-            AnswerParts answer = text.AddedTo(said.Parts, runs);
+            runs = simulated.Measured;
+            ScenarioOutcome outcome = Evaluator.Evaluate(simulated);
+            ScenarioResult commonResult = Evaluator.CommonOutcome(simulated).Result;
+            ComposedAnswer composed =
+                ResultText.Of(flags is null ? commonResult : outcome.Result, batch.Terminal.Context);
+            if (flags is not null) difference = [composed.Answer, .. composed.Details, .. composed.Drawbacks];
+            AnswerParts answer = text.AddedTo(composed.Parts, runs);
             string details = $"{CommandHint.Executable} run {CommandHint.Arguments(options)} --details";
             output.Write("\n");
-            batch.Terminal.Print(frame, answer with { Next = [.. answer.Next, new("details", details)] });
+            batch.Terminal.Print(commonResult, answer with { Next = [.. answer.Next, new("details", details)] });
             batch.Page.Add(outcome);
         }
 
@@ -96,9 +98,9 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
     private static bool IsEdited(string path, IReadOnlyList<string> leaders)
     {
         if (!File.Exists(path) || PastDays.IsAsWritten(File.ReadAllText(path))) return false;
-        var list = NodeList.Read(InputFile.Read(path, path, problem => new ScenarioException(problem)));
-        string[] lacking = [.. leaders.Except(list.Nodes.Where(node => node is { Role: Role.Consensus, Weight: > 0 })
-            .Select(node => node.Id.Text))];
+        var nodeList = NodeList.Read(InputFile.Read(path, path, problem => new ScenarioException(problem)));
+        string[] lacking = [.. leaders.Except(nodeList.Nodes
+            .Where(node => node is { Role: Role.Consensus, Weight: > 0 }).Select(node => node.Id.Text))];
         if (lacking.Length == 0) return true;
         throw new ScenarioException(
             $"{path}: this edited list lacks {Words.Count(lacking.Length, "proposer")}, such as {lacking[0]}; add "
@@ -125,11 +127,12 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
             renamed.TryGetValue(block.Proposer!, out string? name) ? block with { Proposer = name } : block)];
     }
 
-    private static void RejectSilent(IReadOnlyList<Header> blocks)
+    private static void RejectIncomplete(IReadOnlyList<Header> blocks)
     {
-        if (blocks.Count >= Min
-            && blocks.FirstOrDefault(block => block.View is null || block.Proposer is null) is { } poor)
-            throw poor.At.Error("this header has no view or no proposer, which relive needs to find offline nodes; "
+        if (blocks.Count >= MinHeaders
+            && blocks.FirstOrDefault(block => block.View is null || block.Proposer is null) is { } incomplete)
+            throw incomplete.At.Error(
+                "this header has no view or no proposer, which relive needs to find offline nodes; "
                 + "fetch headers from the gRPC API, which has both");
     }
 }

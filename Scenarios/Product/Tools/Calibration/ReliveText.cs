@@ -8,17 +8,18 @@ namespace FlowSim.Scenarios.Calibration;
 
 /// <summary>Compares a recorded period with its re-simulation, for the terminal and the HTML report.</summary>
 /// <param name="blocks">The recorded blocks.</param>
-/// <param name="ofSeconds">The time that all headers span, if some are missing; else null.</param>
-/// <param name="who">The inferred leaders and outages.</param>
+/// <param name="totalSeconds">The time that all headers span, if some are missing; else null.</param>
+/// <param name="inference">The inferred leaders and outages.</param>
 /// <param name="days">The generated scenario.</param>
-internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds, OfflineInference who, PastDays days)
+internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeconds, OfflineInference inference,
+    PastDays days)
 {
     private const int MaxRows = 28;
 
     /// <summary>
     /// The warning that the effect of alternative flags is unreliable, if the simulation misses the recorded period.
     /// </summary>
-    private const string Unfounded =
+    private const string UnreliableWarning =
         "The effect of the other flags is unreliable, because the simulation does not match";
 
     private static readonly MetricDefinition Lost = FinalizedChain.LostViews;
@@ -37,12 +38,12 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     {
         get
         {
-            Absence[] named = [.. who.Absences.Where(absence => absence.Node is not null)];
-            Absence[] halts = [.. who.Absences.Where(absence => absence.IsHalt)];
+            Absence[] named = [.. inference.Absences.Where(absence => absence.Node is not null)];
+            Absence[] halts = [.. inference.Absences.Where(absence => absence.IsHalt)];
             return Words.Time(days.Seconds)
-                + (ofSeconds is { } all ? $" of {Words.Time(all)} (headers are missing)" : "")
+                + (totalSeconds is { } all ? $" of {Words.Time(all)} (headers are missing)" : "")
                 + FormattableString.Invariant($": {blocks.Count:N0} blocks by ")
-                + FormattableString.Invariant($"{who.Leaders.Count} nodes, {LostPerThousand:0.0} lost views per ")
+                + FormattableString.Invariant($"{inference.Leaders.Count} nodes, {LostPerThousand:0.0} lost views per ")
                 + $"1,000, {Words.Count(named.Length, "outage")} attributed to a node"
                 + (halts.Length == 0 ? "." : $", {Words.Count(halts.Length, "stall")}.");
         }
@@ -56,20 +57,21 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
             double rate = blocks.Count / (double)days.Seconds;
             double longest = blocks.Zip(blocks.Skip(1)).Max(step => step.Second.Seconds - step.First.Seconds);
             // Tolerance for lost views: the number of missed leader turns is random, and each loses two views.
-            double chance = 1000 * 2 * 2 * Math.Sqrt(2 * who.Missed) / Math.Max(1, who.Views);
+            double lostViewTolerance = 1000 * 2 * 2 * Math.Sqrt(2 * inference.Missed) / Math.Max(1, inference.Views);
             return
             [
                 new ComparedFigure("Blocks per second", rate, BlockRate.Rate, "0.000", 0.02 * rate),
-                new ComparedFigure("Lost views per 1,000", LostPerThousand, Lost, "0.0", Math.Max(1, chance)),
+                new ComparedFigure("Lost views per 1,000", LostPerThousand, Lost, "0.0",
+                    Math.Max(1, lostViewTolerance)),
                 new ComparedFigure("Longest time without a new block, s", longest, FinalizedChain.LongestGap, "0",
                     Math.Max(5, 0.25 * longest)),
             ];
         }
     }
 
-    private double ShortestNamed => who.ShortestNamed * days.Seconds / Math.Max(1, who.Views);
+    private double ShortestNamed => inference.ShortestNamed * days.Seconds / Math.Max(1, inference.Views);
 
-    private double LostPerThousand => 1000 * (1 - (blocks.Count - 1) / (double)Math.Max(1, who.Views));
+    private double LostPerThousand => 1000 * (1 - (blocks.Count - 1) / (double)Math.Max(1, inference.Views));
 
     /// <summary>The HTML report.</summary>
     /// <param name="difference">Sentences on the effect of other flags; empty if none were given.</param>
@@ -78,16 +80,17 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     public Sheet Page(string title, IReadOnlyList<Measurement> runs, IReadOnlyList<string> difference,
         IReadOnlyList<string> notes, DataUse use) => new(title, Lead,
         [
-            Beside(runs),
+            BuildComparisonPart(runs),
             .. difference.Count == 0 ? (SheetPart[])[] :
             [
                 new SheetPart("What would the other flags have changed?",
-                    string.Join(" ", Misfits(runs).Count == 0 ? difference : [$"{Unfounded}.", .. difference]))
+                    string.Join(" ",
+                        ListMisfits(runs).Count == 0 ? difference : [$"{UnreliableWarning}.", .. difference]))
                 {
                     IsSimulated = true,
                 },
             ],
-            Course(runs), Away(), Unknown(), use.Part,
+            BuildBlockRatePart(runs), BuildOutagePart(), BuildLimitsPart(), use.Part,
         ],
         [$"Simulated with {Build.Name}.", .. notes]);
 
@@ -96,7 +99,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     public AnswerParts AddedTo(AnswerParts answer, IReadOnlyList<Measurement> runs)
     {
         KeyTable table = answer.Results ?? new KeyTable("", [], [], []);
-        string[] match = AnswerLines.Split(Match(runs));
+        string[] match = AnswerLines.Split(DescribeMatch(runs));
         return answer with
         {
             Answer = [.. match, .. answer.Answer],
@@ -107,15 +110,15 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
         ResultBlock BlockOf(ComparedFigure figure)
         {
             IEnumerable<BlockRow> simulated = SetsOf(runs)
-                .Select(set => new BlockRow(set, Figure(ValuesOf(figure.Metric, runs, set), figure.Format)));
-            BlockRow[] rows = [new("recorded", figure.RealText), .. simulated];
+                .Select(set => new BlockRow(set, FormatRange(ValuesOf(figure.Metric, runs, set), figure.Format)));
+            BlockRow[] rows = [new("recorded", figure.RecordedText), .. simulated];
             return new ResultBlock($"{figure.Name} (whole period)", "range of the runs", "", rows, []);
         }
     }
 
-    private string Match(IReadOnlyList<Measurement> runs)
+    private string DescribeMatch(IReadOnlyList<Measurement> runs)
     {
-        if (Misfits(runs) is not [_, ..] misfits)
+        if (ListMisfits(runs) is not [_, ..] misfits)
         {
             return "The simulation matches the recorded block rate, lost views and longest time without a block. That "
                 + "does not confirm the profile's flags and gains.";
@@ -128,10 +131,10 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     }
 
     /// <summary>The table of recorded and simulated metrics.</summary>
-    private SheetPart Beside(IReadOnlyList<Measurement> runs)
+    private SheetPart BuildComparisonPart(IReadOnlyList<Measurement> runs)
     {
         string[] sets = SetsOf(runs);
-        return new SheetPart("Does the simulation match the recorded period?", Match(runs))
+        return new SheetPart("Does the simulation match the recorded period?", DescribeMatch(runs))
         {
             IsSimulated = true,
             Table =
@@ -139,37 +142,38 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
                 ["", "recorded", .. sets],
                 .. Figures.Select(figure => (string[])
                 [
-                    figure.Name, figure.RealText,
-                    .. sets.Select(set => Figure(ValuesOf(figure.Metric, runs, set), figure.Format)),
+                    figure.Name, figure.RecordedText,
+                    .. sets.Select(set => FormatRange(ValuesOf(figure.Metric, runs, set), figure.Format)),
                 ]),
             ],
         };
     }
 
     /// <summary>The metrics whose recorded value is outside the simulated range by more than the margin.</summary>
-    private IReadOnlyList<string> Misfits(IReadOnlyList<Measurement> runs) =>
+    private IReadOnlyList<string> ListMisfits(IReadOnlyList<Measurement> runs) =>
     [
         .. from figure in Figures
            let values = ValuesOf(figure.Metric, runs, PastDays.AsItWas)
-           where values.Length == 0 || figure.Real < values.Min() - figure.Margin
-               || figure.Real > values.Max() + figure.Margin
-           select $"{MetricFormatter.InLowerCase(figure.Name)}: {figure.RealText} recorded, "
-               + $"{Figure(values, figure.Format)} simulated",
+           where values.Length == 0 || figure.Recorded < values.Min() - figure.Margin
+               || figure.Recorded > values.Max() + figure.Margin
+           select $"{MetricFormatter.InLowerCase(figure.Name)}: {figure.RecordedText} recorded, "
+               + $"{FormatRange(values, figure.Format)} simulated",
     ];
 
     private static double[] ValuesOf(MetricDefinition metric, IReadOnlyList<Measurement> runs, string set) =>
-        [.. runs.Where(run => Is(run, set)).Select(run => run[metric.Name]).OfType<double>()];
+        [.. runs.Where(run => IsOfSet(run, set)).Select(run => run[metric.Name]).OfType<double>()];
 
     /// <summary>The block rate over time.</summary>
-    private SheetPart Course(IReadOnlyList<Measurement> runs)
+    private SheetPart BuildBlockRatePart(IReadOnlyList<Measurement> runs)
     {
         (long length, string name) = Periods.FirstOrDefault(
             period => days.Seconds / period.Seconds < MaxRows, Periods[^1]);
         string[] sets = SetsOf(runs);
         int rows = (int)Math.Max(1, Math.Round(days.Seconds / (double)length));
-        double[] real = new double[rows + 1];
-        foreach (Header block in blocks) real[Math.Min(rows, (int)((block.Seconds - start) / length))]++;
-        double[][] simulated = [.. sets.Select(set => CountIn(runs.Where(run => Is(run, set)), length, rows))];
+        double[] recorded = new double[rows + 1];
+        foreach (Header block in blocks) recorded[Math.Min(rows, (int)((block.Seconds - start) / length))]++;
+        double[][] simulated =
+            [.. sets.Select(set => CountBlocksPerStep(runs.Where(run => IsOfSet(run, set)), length, rows))];
         return new SheetPart("How did the block rate develop?", $"Blocks per minute, in steps of {name}.")
         {
             IsSimulated = true,
@@ -178,9 +182,9 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
                 ["From", "recorded", .. sets, "Offline"],
                 .. Enumerable.Range(0, rows).Select(i => (string[])
                 [
-                    TimeText(start + i * length), PerMinute(real[i], i),
+                    TimeText(start + i * length), PerMinute(recorded[i], i),
                     .. simulated.Select(values => PerMinute(values[i], i)),
-                    AwayIn(start + i * length, start + (i + 1) * length),
+                    ListOfflineIn(start + i * length, start + (i + 1) * length),
                 ]),
             ],
         };
@@ -190,30 +194,31 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
             .ToString("0.0", CultureInfo.InvariantCulture);
     }
 
-    private SheetPart Away() => new("Which nodes were offline?",
-        who.Absences.Count == 0 ? "None for long enough to identify it." : "")
+    private SheetPart BuildOutagePart() => new("Which nodes were offline?",
+        inference.Absences.Count == 0 ? "None for long enough to identify it." : "")
     {
-        Table = who.Absences.Count == 0 ? [] :
+        Table = inference.Absences.Count == 0 ? [] :
         [
             ["Node", "From", "Until", "For"],
-            .. who.Absences.Select(absence => (string[])
+            .. inference.Absences.Select(absence => (string[])
             [
                 NameOf(absence), TimeText(absence.From), TimeText(absence.Until), Words.Time(absence.Seconds),
             ]),
         ],
         Points =
         [
-            .. who.Late.Select(late => ("Slow leader", FormattableString.Invariant(
+            .. inference.Late.Select(late => ("Slow leader", FormattableString.Invariant(
                 $"The blocks of {late.Leader} are {late.Seconds:0.00} s late."))),
         ],
     };
 
-    private SheetPart Unknown() => new("What do headers not show?", "")
+    private SheetPart BuildLimitsPart() => new("What do headers not show?", "")
     {
         Points =
         [
-            ("Short outages", who.Unexplained == 0 ? "The outages above explain all missed proposals."
-                : FormattableString.Invariant($"{who.Unexplained} of {who.Missed} missed proposals are from ")
+            ("Short outages", inference.Unexplained == 0 ? "The outages above explain all missed proposals."
+                : FormattableString.Invariant(
+                    $"{inference.Unexplained} of {inference.Missed} missed proposals are from ")
                 + $"nodes that were offline for less than about {Words.Time(ShortestNamed)}. "
                 + "The simulation has as many, at random times and nodes."),
             ("Nodes offline throughout", "They appear in no header, and are not simulated."),
@@ -223,50 +228,54 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
         ],
     };
 
-    private string AwayIn(double from, double until) => Words.List(
-        [.. who.Absences.Where(absence => absence.ShareOf(from, until) > 0).Select(NameOf)
+    private string ListOfflineIn(double from, double until) => Words.List(
+        [.. inference.Absences.Where(absence => absence.ShareOf(from, until) > 0).Select(NameOf)
             .Distinct()]) is var names and not "nobody" ? names : "";
 
     private static string NameOf(Absence absence) => absence.Node
         ?? (absence.IsHalt ? "a third or more" : Words.Count(absence.Nodes, "unidentified node"));
 
+    /// <summary>A date if the headers have Unix times, and otherwise the time since the first block.</summary>
     private string TimeText(double seconds) => seconds > 1e8
         ? DateTime.UnixEpoch.AddSeconds(seconds).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
         : Words.Time(seconds - start);
 
     /// <summary>Finalized blocks per time step, averaged over runs. Long runs record only every nth view.</summary>
-    private static double[] CountIn(IEnumerable<Measurement> runs, long length, int rows)
+    private static double[] CountBlocksPerStep(IEnumerable<Measurement> runs, long length, int rows)
     {
         double[] sum = new double[rows + 1];
-        int n = 0;
+        int runCount = 0;
         foreach (Measurement run in runs)
         {
-            n++;
+            runCount++;
             foreach (ViewRow view in run.Views.Rows.Where(view => view.Finalized))
                 sum[Math.Clamp((int)(view.MadeSeconds / length), 0, rows)] += run.Views.Stride;
         }
 
-        return [.. sum.Select(count => count / Math.Max(1, n))];
+        return [.. sum.Select(count => count / Math.Max(1, runCount))];
     }
 
-    private static string Figure(double[] runs, string format) => runs.Length == 0 ? "-"
-        : runs.Min().ToString(format, CultureInfo.InvariantCulture) is var low
-            && runs.Max().ToString(format, CultureInfo.InvariantCulture) is var high && low == high
-            ? low : $"{low} to {high}";
+    private static string FormatRange(double[] runs, string format)
+    {
+        if (runs.Length == 0) return "-";
+        string low = runs.Min().ToString(format, CultureInfo.InvariantCulture);
+        string high = runs.Max().ToString(format, CultureInfo.InvariantCulture);
+        return low == high ? low : $"{low} to {high}";
+    }
 
     private static string[] SetsOf(IReadOnlyList<Measurement> runs) => [.. runs.Select(run => run.Key.Set).Distinct()];
 
-    private static bool Is(Measurement run, string set) => run.Key.Set == set;
+    private static bool IsOfSet(Measurement run, string set) => run.Key.Set == set;
 }
 
 /// <summary>A metric that is both recorded and simulated.</summary>
 /// <param name="Name">Its display name.</param>
-/// <param name="Real">The recorded value.</param>
+/// <param name="Recorded">The recorded value.</param>
 /// <param name="Metric">The corresponding simulator metric.</param>
 /// <param name="Format">Its number format.</param>
 /// <param name="Margin">The tolerance beyond the range of the runs.</param>
 internal sealed record ComparedFigure(
-    string Name, double Real, MetricDefinition Metric, string Format, double Margin)
+    string Name, double Recorded, MetricDefinition Metric, string Format, double Margin)
 {
-    public string RealText => Real.ToString(Format, CultureInfo.InvariantCulture);
+    public string RecordedText => Recorded.ToString(Format, CultureInfo.InvariantCulture);
 }

@@ -13,7 +13,7 @@ internal sealed class SteadyIntervals
     /// The chain has settled once the mean intervals of two consecutive windows of <c>Memory</c> blocks are within this
     /// share of the view time.
     /// </summary>
-    private const double Settled = 0.06;
+    private const double SettledTolerance = 0.06;
 
     /// <summary>
     /// Thresholds, in multiples of the usual block interval. <c>LostView</c> detects a failed view if views are
@@ -29,17 +29,17 @@ internal sealed class SteadyIntervals
         // Estimate the usual interval. Outages inflate the mean, and the median is near the controllers' upper limit,
         // so take the smaller.
         double usual = Math.Min(Seconds.Average(), Seconds.Order().ElementAt(all.Count / 2));
-        bool IsBreak(BlockInterval interval) =>
+        bool IsOutage(BlockInterval interval) =>
             interval.Views > 1 || interval.Seconds > (interval.Views is null ? LostView : Stall) * usual;
-        if (!all.Any(IsBreak)) return;
+        if (!all.Any(IsOutage)) return;
         // Controllers compensate for outages, so the whole period's mean view time is their target.
-        double pace = Seconds.Sum() / all.Sum(interval => (double?)interval.Views
-            ?? (IsBreak(interval) && interval.Seconds < Stall * usual ? Math.Floor(interval.Seconds / usual) : 1));
+        double targetViewSeconds = Seconds.Sum() / all.Sum(CountViews);
         List<double> kept = [];
         for (int from = 0; from < all.Count;)
         {
             int until = from;
-            while (until < all.Count && !IsBreak(all[until])) until++;
+            while (until < all.Count && !IsOutage(all[until])) until++;
+            // After an outage, skip the blocks until the controllers have settled.
             if (from > 0) from += Memory;
             while (from > 0 && from + 2 * Memory <= until && !(IsSettled(from) && IsSettled(from + Memory)))
                 from += Memory / 2;
@@ -54,8 +54,16 @@ internal sealed class SteadyIntervals
 
         (Seconds, Dropped) = (kept, all.Count - kept.Count);
 
+        double CountViews(BlockInterval interval)
+        {
+            if (interval.Views is { } views) return views;
+            bool hasLostViews = IsOutage(interval) && interval.Seconds < Stall * usual;
+            return hasLostViews ? Math.Floor(interval.Seconds / usual) : 1;
+        }
+
         bool IsSettled(int first) =>
-            Math.Abs(Enumerable.Range(first, Memory).Average(i => all[i].Seconds) / pace - 1) < Settled;
+            Math.Abs(Enumerable.Range(first, Memory).Average(i => all[i].Seconds) / targetViewSeconds - 1)
+                < SettledTolerance;
     }
 
     /// <summary>The undisturbed block intervals in seconds, in order.</summary>

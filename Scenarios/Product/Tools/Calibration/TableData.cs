@@ -15,9 +15,9 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     /// How many damaged rows are tolerated, in addition to 1 % of the good rows. More indicate a wrong format, not an
     /// interrupted download.
     /// </summary>
-    private const int FewDamaged = 3;
+    private const int ToleratedDamagedRows = 3;
 
-    private const int MinGood = 5;
+    private const int MinGoodRows = 5;
 
     /// <summary>Larger numbers of milliseconds are timestamps, not round-trip times.</summary>
     private const double MaxRoundTrip = 60_000;
@@ -42,8 +42,8 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     private IReadOnlyList<YamlScalar> previous = [];
     private string headingText = "";
     private ScenarioException? firstDamage;
-    private int damaged;
-    private int good;
+    private int damagedRows;
+    private int goodRows;
 
     /// <summary>Reads the whole file.</summary>
     /// <returns>Whether it has a heading that is understood.</returns>
@@ -51,15 +51,15 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     public bool Read()
     {
         List<string> block = [];
-        (int first, int size, int quotes) = (1, 0, 0);
+        (int firstLine, int size, int quotes) = (1, 0, 0);
         foreach (string line in file.Lines())
         {
             // A quoted cell may span lines; an unclosed quote must not block the stream.
-            if (size > BlockSize && block.Count > MinGood && (quotes % 2 == 0 || size > 4 * BlockSize))
+            if (size > BlockSize && block.Count > MinGoodRows && (quotes % 2 == 0 || size > 4 * BlockSize))
             {
-                ReadBlock(block, first, isCut: false);
+                ReadBlock(block, firstLine, isCut: false);
                 if (readRow is null) return false;
-                (first, size, quotes) = (first + block.Count, 0, 0);
+                (firstLine, size, quotes) = (firstLine + block.Count, 0, 0);
                 block.Clear();
             }
 
@@ -67,42 +67,43 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
             (size, quotes) = (size + line.Length + 1, quotes + line.AsSpan().Count('"'));
         }
 
-        ReadBlock(block, first, file.EndsWithinLine);
-        return firstDamage is null || good >= MinGood ? readRow is not null : throw firstDamage;
+        ReadBlock(block, firstLine, file.EndsWithinLine);
+        if (firstDamage is not null && goodRows < MinGoodRows) throw firstDamage;
+        return readRow is not null;
     }
 
-    private void ReadBlock(List<string> lines, int first, bool isCut)
+    private void ReadBlock(List<string> lines, int firstLine, bool isCut)
     {
         IReadOnlyList<IReadOnlyList<YamlScalar>> rows;
         try
         {
-            rows = RowsOf(lines, first);
+            rows = SplitRows(lines, firstLine);
         }
-        catch (ScenarioException wrong)
+        catch (ScenarioException error)
         {
             if (lines.Count > 1)
             {
                 // Bisect to find the lines that cannot be split into cells.
-                ReadBlock(lines[..(lines.Count / 2)], first, isCut: false);
-                ReadBlock(lines[(lines.Count / 2)..], first + lines.Count / 2, isCut);
+                ReadBlock(lines[..(lines.Count / 2)], firstLine, isCut: false);
+                ReadBlock(lines[(lines.Count / 2)..], firstLine + lines.Count / 2, isCut);
             }
-            else if (isCut) IgnoreCut(first);
+            else if (isCut) IgnoreCut(firstLine);
             else if (readRow is not null)
-                Damaged(new SourcePosition(file.Name, first, 1).Error(wrong.At is { } at
-                    ? wrong.Message.Replace($"{new SourcePosition(at.File, at.Line, at.Column)}: ", "")
-                    : wrong.Message));
+                RecordDamage(new SourcePosition(file.Name, firstLine, 1).Error(error.At is { } at
+                    ? error.Message.Replace($"{new SourcePosition(at.File, at.Line, at.Column)}: ", "")
+                    : error.Message));
             return;
         }
 
         foreach ((int index, IReadOnlyList<YamlScalar> row) in rows.Index())
         {
-            if (readRow is null) TryHeading(row, rows.Skip(index + 1), lines, first);
-            else if (isCut && row[0].At.Line == first + lines.Count - 1 && IsShort(row)) IgnoreCut(row[0].At.Line);
+            if (readRow is null) TryHeading(row, rows.Skip(index + 1), lines, firstLine);
+            else if (isCut && row[0].At.Line == firstLine + lines.Count - 1 && IsShort(row)) IgnoreCut(row[0].At.Line);
             else if (!row.Select(cell => cell.Text).SequenceEqual(heading.Select(cell => cell.Text))) ReadRow(row);
         }
     }
 
-    private IReadOnlyList<IReadOnlyList<YamlScalar>> RowsOf(List<string> lines, int first)
+    private IReadOnlyList<IReadOnlyList<YamlScalar>> SplitRows(List<string> lines, int firstLine)
     {
         if (lines.TrueForAll(string.IsNullOrWhiteSpace)) return [];
         StringBuilder text = new(headingText);
@@ -110,21 +111,22 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         foreach (string line in lines)
             text.Append(headingText.Length == 0 && line.AsSpan().TrimStart() is ['[' or '{', ..] ? "" : line)
                 .Append('\n');
-        int added = headingText.AsSpan().Count('\n');
+        int headingLines = headingText.AsSpan().Count('\n');
         return [.. TableText.Read(new InputFile(file.Name, [], text.ToString())).Rows
-            .Where(row => row[0].At.Line > added).Select(row => first == added + 1 ? row : Moved(row))];
+            .Where(row => row[0].At.Line > headingLines)
+            .Select(row => firstLine == headingLines + 1 ? row : Renumber(row))];
 
-        IReadOnlyList<YamlScalar> Moved(IReadOnlyList<YamlScalar> row) =>
-            [.. row.Select(cell => cell with { At = cell.At with { Line = cell.At.Line - added + first - 1 } })];
+        IReadOnlyList<YamlScalar> Renumber(IReadOnlyList<YamlScalar> row) => [.. row.Select(cell =>
+            cell with { At = cell.At with { Line = cell.At.Line - headingLines + firstLine - 1 } })];
     }
 
     private void TryHeading(
-        IReadOnlyList<YamlScalar> row, IEnumerable<IReadOnlyList<YamlScalar>> below, List<string> lines, int first)
+        IReadOnlyList<YamlScalar> row, IEnumerable<IReadOnlyList<YamlScalar>> below, List<string> lines, int firstLine)
     {
         readRow = HeaderReader(row) ?? SeriesReader(row) ?? PingReader(row, below);
         if (readRow is null) return;
         (heading, previous) = (row, []);
-        headingText = string.Concat(lines[(row[0].At.Line - first)..(row[^1].At.Line - first + 1)]
+        headingText = string.Concat(lines[(row[0].At.Line - firstLine)..(row[^1].At.Line - firstLine + 1)]
             .Select(line => line + "\n"));
         if (headingText.AsSpan().Count('"') % 2 == 1) headingText += "\"\n";
     }
@@ -137,7 +139,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
 
     private Action<IReadOnlyList<YamlScalar>>? HeaderReader(IReadOnlyList<YamlScalar> names)
     {
-        int[] columns = [.. HeaderList.Names.Select(field => Column(names, field))];
+        int[] columns = [.. HeaderList.Names.Select(field => FindColumn(names, field))];
         if (columns[(int)HeaderField.Height] < 0 || columns[(int)HeaderField.Time] < 0) return null;
         return row =>
         {
@@ -152,14 +154,14 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
                 if (IsSpliced(row, columns[(int)HeaderField.Time], header))
                     throw row[0].At.Error("this line looks like two lines joined by an interrupted download");
             }
-            catch (ScenarioException wrong)
+            catch (ScenarioException error)
             {
-                Damaged(wrong);
+                RecordDamage(error);
                 return;
             }
 
             headers.Add(header, ScalarOf(HeaderField.Chain)?.Text);
-            good++;
+            goodRows++;
         };
     }
 
@@ -169,11 +171,14 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     {
         const double MostBlocksPerSecond = 1000;
         int extra = row.Count - heading.Count;
-        return (extra > 0 && row.Count > previous.Count && previous.Count > 0
-                && (Moment.Parse(row[extra + time].Text) is not null
-                    || Suggestions.IsSame(row[^1].Text, heading[^1].Text)))
-            || (headers.Current is [.., var last] && header.Height > 5 * last.Height
-                && header.Height - last.Height > MostBlocksPerSecond * (1 + Math.Abs(header.Seconds - last.Seconds)));
+        bool hasGrown = extra > 0 && row.Count > previous.Count && previous.Count > 0;
+        if (hasGrown && EndsInRowOrHeading()) return true;
+        // Two heights that were joined read as one far larger number.
+        return headers.Current is [.., var last] && header.Height > 5 * last.Height
+            && header.Height - last.Height > MostBlocksPerSecond * (1 + Math.Abs(header.Seconds - last.Seconds));
+
+        bool EndsInRowOrHeading() =>
+            Moment.Parse(row[extra + time].Text) is not null || Suggestions.IsSame(row[^1].Text, heading[^1].Text);
     }
 
     /// <summary>
@@ -182,7 +187,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     /// </summary>
     private Action<IReadOnlyList<YamlScalar>>? SeriesReader(IReadOnlyList<YamlScalar> names)
     {
-        int time = Column(names, HeaderList.Names[(int)HeaderField.Time]);
+        int time = FindColumn(names, HeaderList.Names[(int)HeaderField.Time]);
         SortedDictionary<string, string>?[] labels = [.. names.Select(name => MetricText.Selector(name.Text))];
         if (time < 0 || Array.TrueForAll(labels, lookup => lookup is null)) return null;
         MetricSeries?[] series =
@@ -201,11 +206,11 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
                     series[i]!.Add(seconds, value);
                 }
 
-                good++;
+                goodRows++;
             }
-            catch (ScenarioException wrong) when (wrong.At is not null)
+            catch (ScenarioException error) when (error.At is not null)
             {
-                Damaged(wrong);
+                RecordDamage(error);
             }
         };
     }
@@ -219,7 +224,8 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     private Action<IReadOnlyList<YamlScalar>>? PingReader(
         IReadOnlyList<YamlScalar> names, IEnumerable<IReadOnlyList<YamlScalar>> below)
     {
-        int named = Column(names, RoundTrip), column = named >= 0 ? named : FindOnlyColumnInMilliseconds(names, below);
+        int named = FindColumn(names, RoundTrip);
+        int column = named >= 0 ? named : FindOnlyColumnInMilliseconds(names, below);
         if (column < 0) return null;
         // The unit alone does not prove that these are pings, so the report says which column was taken.
         string source = named >= 0 ? file.Name : $"{file.Name}, column {Quoted(names[column])}";
@@ -235,7 +241,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
             if (RoundTripIn(cell) is { } time)
             {
                 pings.Add(source, string.Join(" to ", ends.Select(end => Cell(row, end)?.Text)), time);
-                good++;
+                goodRows++;
             }
             else use.Ignore(IgnoredAs.NoReplies, file.Name, $"{cell.At}: {cell.Found} is not a round-trip time");
         };
@@ -249,10 +255,10 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         if (HasHeight(names)) return -1;
         // The units may have their own row below the names.
         IReadOnlyList<YamlScalar> units = names;
-        if (below.FirstOrDefault() is { } next && Column(next, ["ms"]) >= 0 && EndsIn(next) is [])
+        if (below.FirstOrDefault() is { } next && FindColumn(next, ["ms"]) >= 0 && EndsIn(next) is [])
             (units, below) = (next, below.Skip(1));
         // A title may name the unit too, but another heading separates it from the numbers.
-        var data = below.TakeWhile(row => Column(row, RoundTrip) < 0 && !HasHeight(row) && !row.Any(HasUnit));
+        var data = below.TakeWhile(row => FindColumn(row, RoundTrip) < 0 && !HasHeight(row) && !row.Any(HasUnit));
         int[] columns = [.. Enumerable.Range(0, Math.Min(names.Count, units.Count)).Where(column =>
             HasUnit(units[column]) && data.Any(row => RoundTripIn(Cell(row, column)) is > 0 and < MaxRoundTrip))];
         if (columns.Length < 2) return columns.FirstOrDefault(-1);
@@ -262,11 +268,11 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         static bool HasUnit(YamlScalar cell) => InMilliseconds.IsMatch(cell.Text) && RoundTripIn(cell) is null;
 
         static bool HasHeight(IReadOnlyList<YamlScalar> row) =>
-            Column(row, HeaderList.Names[(int)HeaderField.Height]) >= 0;
+            FindColumn(row, HeaderList.Names[(int)HeaderField.Height]) >= 0;
     }
 
     private static int[] EndsIn(IReadOnlyList<YamlScalar> names) =>
-        [.. PathEnds.Select(end => Column(names, end)).Where(end => end >= 0)];
+        [.. PathEnds.Select(end => FindColumn(names, end)).Where(end => end >= 0)];
 
     private static double? RoundTripIn(YamlScalar? cell) =>
         double.TryParse(Unit.Replace(cell?.Text ?? "", "").Replace(',', '.'), NumberStyles.Float,
@@ -284,15 +290,15 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     private void IgnoreCut(int line) => use.Ignore(IgnoredAs.CutOff, file.Name,
         $"{new SourcePosition(file.Name, line, 1)}: the file ends within this line");
 
-    private void Damaged(ScenarioException wrong)
+    private void RecordDamage(ScenarioException error)
     {
-        firstDamage ??= wrong;
-        if (++damaged > FewDamaged + good / 100) throw firstDamage;
-        use.Ignore(IgnoredAs.DamagedRow, file.Name, wrong.Message);
+        firstDamage ??= error;
+        if (++damagedRows > ToleratedDamagedRows + goodRows / 100) throw firstDamage;
+        use.Ignore(IgnoredAs.DamagedRow, file.Name, error.Message);
     }
 
     /// <summary>The index of the column with one of the names, or -1.</summary>
-    private static int Column(IReadOnlyList<YamlScalar> header, string[] names) => names
+    private static int FindColumn(IReadOnlyList<YamlScalar> header, string[] names) => names
         .Select(name => header.TakeWhile(cell => !Suggestions.IsSame(name, cell.Text)).Count())
         .FirstOrDefault(column => column < header.Count, -1);
 

@@ -22,27 +22,27 @@ internal sealed class InputSensitivity
         SourceFiles files = SourceFiles.Unpack(source.Files);
         IReadOnlyList<Assumption> all = StudyInputs.Select(source.Text, source.Profile, files);
         Unused = [.. all.Where(input => input.Instead.Count == 0).Select(input => input.Name.Text)];
-        double[]? assumed = IsDecidedByDivergence ? SharesIn(scenario) : null;
+        double[]? baseShares = IsDecidedByDivergence ? EstimateShares(scenario) : null;
         (List<string> estimated, List<EstimatedReversal> reversals, List<SkippedVariant> skipped) = ([], [], []);
         List<(string Name, string Assumption, string Instead)> simulated = [];
         foreach ((string name, string input, string instead) in ModelVariants.List(all))
         {
             try
             {
-                Scenario[] varied = [.. scenario.Chances.VariantsUnder(name).Prepend(name).Select(Varied)];
+                Scenario[] varied = [.. scenario.Chances.VariantsUnder(name).Prepend(name).Select(ResolveVariant)];
                 Plan.Of(file with { Scenarios = varied });
-                if (assumed is null || SharesIn(varied[0]) is not { } there)
+                if (baseShares is null || EstimateShares(varied[0]) is not { } variedShares)
                 {
                     simulated.Add((name, input, instead));
                     continue;
                 }
 
                 estimated.Add(name);
-                reversals.AddRange(Reversals(name, assumed, there));
+                reversals.AddRange(FindReversals(name, baseShares, variedShares));
             }
-            catch (ScenarioException wrong)
+            catch (ScenarioException error)
             {
-                skipped.Add(new SkippedVariant(name, wrong.Problem));
+                skipped.Add(new SkippedVariant(name, error.Problem));
             }
         }
 
@@ -52,17 +52,18 @@ internal sealed class InputSensitivity
             .Select(assumption =>
                 assumption with { Instead = [.. assumption.Instead.Where(other => other.Study is not null)] })))
         {
-            if (assumed is not null && Varied(name) is var varied && SharesIn(varied) is { } there)
+            if (baseShares is not null && ResolveVariant(name) is var varied
+                && EstimateShares(varied) is { } variedShares)
             {
-                reversals.AddRange(Reversals(name, assumed, there).Where(reversal => !varied.Cancelled
-                    .IntersectBy([reversal.Set, reversal.Reference], escape => escape.Set).Any()));
+                reversals.AddRange(FindReversals(name, baseShares, variedShares).Where(reversal => !varied.Cancelled
+                    .IntersectBy([reversal.Set, reversal.Reference], cancelled => cancelled.Set).Any()));
             }
         }
 
         Simulated = simulated;
         Result = new VariedInputs([.. simulated.Select(entry => entry.Name)], estimated, reversals, skipped);
 
-        Scenario Varied(string variant) => new ScenarioResolver(files, scenario.Format)
+        Scenario ResolveVariant(string variant) => new ScenarioResolver(files, scenario.Format)
             .Resolve(source.Text with { Seeds = [scenario.Seeds[0]] }, variant);
     }
 
@@ -111,24 +112,24 @@ internal sealed class InputSensitivity
     /// <summary>
     /// The estimated fraction of execution nodes that diverge, per parameter set; null if any set needs simulation.
     /// </summary>
-    private double[]? SharesIn(Scenario study)
+    private double[]? EstimateShares(Scenario study)
     {
-        IReadOnlyList<ScheduleEstimate> assumed = StudyEstimates.Of(scenario).All;
+        IReadOnlyList<ScheduleEstimate> baseEstimates = StudyEstimates.Of(scenario).All;
         double?[] shares = [.. scenario.Sets.Select((set, arm) =>
-            assumed.FirstOrDefault(scheduleEstimate => scheduleEstimate.Set == set.Name) is { } estimate
+            baseEstimates.FirstOrDefault(scheduleEstimate => scheduleEstimate.Set == set.Name) is { } estimate
                 ? ScheduleEstimator.Estimate(study, arm, estimate.Schedules)?.Share
                 : WindowValues.RulesOutDivergence(FirstRun(study, arm).Spec) ? 0 : (double?)null)];
         return shares.Contains(null) ? null : [.. shares.OfType<double>()];
     }
 
-    private IEnumerable<EstimatedReversal> Reversals(string variant, double[] assumed, double[] there) =>
-        from arm in Enumerable.Range(1, assumed.Length - 1)
+    private IEnumerable<EstimatedReversal> FindReversals(string variant, double[] baseShares, double[] variedShares) =>
+        from arm in Enumerable.Range(1, baseShares.Length - 1)
         let reversal = new EstimatedReversal(variant, scenario.Sets[arm].Name, scenario.Sets[0].Name,
-            Verdict(assumed, arm), Verdict(there, arm))
+            JudgeArm(baseShares, arm), JudgeArm(variedShares, arm))
         where reversal.Verdict != reversal.Assumed
         select reversal;
 
-    private VerdictKind Verdict(double[] shares, int arm) =>
+    private VerdictKind JudgeArm(double[] shares, int arm) =>
         Math.Abs(shares[arm] - shares[0]) <= scenario.Criteria.Get(WindowMetrics.Diverged).Margin.InUnit(shares[0])
             ? VerdictKind.Equivalent
             : shares[arm] < shares[0] ? VerdictKind.Better : VerdictKind.Worse;

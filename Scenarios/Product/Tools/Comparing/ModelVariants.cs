@@ -26,14 +26,15 @@ internal sealed class ModelVariants
         alternatives.RemoveAll(variant => Unfit.Contains(variant.Name));
         ScenarioFile varied = file.With(scenario, Names);
         ILookup<string, string> runs = Plan.Of(varied).ToLookup(run => run.Scenario.Name, run => run.Id);
-        bool IsSame(string name) =>
+        bool HasBaseRuns(string name) =>
             runs[ScenarioVariants.NameIn(scenario.Name, name)].SequenceEqual(runs[scenario.Name]);
         NotVaried = [.. alternatives.GroupBy(variant => variant.Assumption, variant => variant.Name)
-            .Where(variants => variants.All(IsSame)).Select(variants => variants.Key), .. Unfit];
-        // A variant that the sets cancel needs no runs, but must be reported as not tested.
-        alternatives.RemoveAll(variant => IsSame(variant.Name) && !varied.Scenarios.Any(candidate =>
-            candidate.Cancelled.Count > 0
-                && candidate.Name.Equals(ScenarioVariants.NameIn(scenario.Name, variant.Name), Ordinal)));
+            .Where(variants => variants.All(HasBaseRuns)).Select(variants => variants.Key), .. Unfit];
+        // A variant whose change the parameter sets override needs no runs, but must be reported as not tested.
+        alternatives.RemoveAll(variant => HasBaseRuns(variant.Name) && !IsCancelled(variant.Name));
+
+        bool IsCancelled(string name) => varied.Scenarios.Any(candidate => candidate.Cancelled.Count > 0
+            && candidate.Name.Equals(ScenarioVariants.NameIn(scenario.Name, name), Ordinal));
     }
 
     /// <summary>
@@ -52,7 +53,7 @@ internal sealed class ModelVariants
             };
             return all;
         }
-        catch (ScenarioException wrong) when (inputs.Simulated.Count > 0)
+        catch (ScenarioException error) when (inputs.Simulated.Count > 0)
         {
             // Varying the inputs can exceed the file's run limit; report them as skipped.
             return new ModelVariants(file, scenario)
@@ -61,7 +62,7 @@ internal sealed class ModelVariants
                 {
                     Simulated = [],
                     Skipped = [.. inputs.Result.Skipped,
-                        .. inputs.Result.Simulated.Select(name => new SkippedVariant(name, wrong.Problem))],
+                        .. inputs.Result.Simulated.Select(name => new SkippedVariant(name, error.Problem))],
                 },
             };
         }
@@ -82,10 +83,10 @@ internal sealed class ModelVariants
                 resolver.Resolve(text with { Seeds = [scenario.Seeds[0]] }, name);
             return true;
         }
-        catch (ScenarioException wrong)
+        catch (ScenarioException error)
         {
             // An error in the user's own file is reported when the variant is planned.
-            return wrong.At is not var (name, _, _) || !InputFile.IsBuiltIn(name);
+            return error.At is not var (name, _, _) || !InputFile.IsBuiltIn(name);
         }
     }
 
@@ -99,8 +100,8 @@ internal sealed class ModelVariants
     /// <summary>Prints the number and estimated duration of the uncached runs, variants included.</summary>
     public static void PrintCost(PlannedRun[] runs, Batch batch, RunOptions options, TextWriter output)
     {
-        RecordStore known = RecordStore.In(options.Out, _ => { });
-        PlannedRun[] missing = [.. runs.Concat(batch.FindVariantRuns(runs)).Where(run => !known.Has(run.Id))];
+        RecordStore cache = RecordStore.In(options.Out, _ => { });
+        PlannedRun[] missing = [.. runs.Concat(batch.FindVariantRuns(runs)).Where(run => !cache.Has(run.Id))];
         if (missing.Length == 0) return;
         output.Write($"{runs[0].Scenario.Name}: {Words.Count(missing.Length, "run")} to simulate, "
             + $"{LikelyTime.Text(missing, options.Workers)}\n");
@@ -162,24 +163,24 @@ internal sealed class ModelVariants
     {
         foreach (VariedAnswer answer in study.Answers)
         {
-            string of = study.Answers.Count == 1 ? "" : $" {answer.Question.Metric.Name} of {answer.Question.Text}";
-            foreach ((string end, IReadOnlyList<VariantAnswer> otherwise) in answer.Extremes)
+            string suffix = study.Answers.Count == 1 ? "" : $" {answer.Question.Metric.Name} of {answer.Question.Text}";
+            foreach ((string end, IReadOnlyList<VariantAnswer> variants) in answer.Extremes)
             {
                 string name =
-                    ScenarioVariants.NameOf(otherwise.Select(variant => (variant.Assumption, variant.Instead)));
+                    ScenarioVariants.NameOf(variants.Select(variant => (variant.Assumption, variant.Instead)));
                 if (Names.Contains(name)) continue;
-                alternatives.Add((name, VariedAnswer.Together, end + of));
-                combined.Add(new CombinedVariant(end + of, name.Split(',')));
+                alternatives.Add((name, VariedAnswer.Together, end + suffix));
+                combined.Add(new CombinedVariant(end + suffix, name.Split(',')));
             }
         }
     }
 
     /// <summary>Builds the sensitivity study from the runs of all variants.</summary>
-    public SensitivityStudy StudyOf(ScenarioRuns made) => SensitivityStudy.Of(made.Comparable,
+    public SensitivityStudy StudyOf(ScenarioRuns simulated) => SensitivityStudy.Of(simulated.Comparable,
     [
         .. from variant in alternatives
-           from other in made.Variants
+           from other in simulated.Variants
            where other.Scenario.Variant == variant.Name
            select new OtherRuns(variant.Assumption, variant.Instead, other.Comparable),
-    ], made.Scenario.Criteria);
+    ], simulated.Scenario.Criteria);
 }

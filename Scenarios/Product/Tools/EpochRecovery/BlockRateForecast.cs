@@ -10,36 +10,36 @@ namespace FlowSim.Scenarios.EpochRecovery;
 /// it.</summary>
 internal sealed class BlockRateForecast
 {
-    private readonly IReadOnlyDictionary<(string Set, bool IsAway), double> viewSeconds;
-    private readonly double planned;
+    private readonly IReadOnlyDictionary<(string Set, bool IsOneOffline), double> viewSeconds;
+    private readonly double targetViewSeconds;
 
     /// <summary>Computes the forecasts and deadlines.</summary>
     /// <param name="config">The controllers' settings.</param>
     /// <param name="viewSeconds">The mean view time while behind schedule, by set and by whether one consensus node is
     /// offline.</param>
     public BlockRateForecast(RecoveryRequest request, CruiseControlConfig config,
-        IReadOnlyDictionary<(string Set, bool IsAway), double> viewSeconds)
+        IReadOnlyDictionary<(string Set, bool IsOneOffline), double> viewSeconds)
     {
         this.viewSeconds = viewSeconds;
-        planned = request.At.Lengths.ViewTime.TotalSeconds;
+        targetViewSeconds = request.At.Lengths.ViewTime.TotalSeconds;
         Default = config.MinViewDuration;
         SimDuration[] tried = [.. ShortestViews.Below(request.At.Lengths.ViewTime, config)];
         Tried = [.. tried.Append(Default).Select(
             duration => new TriedView(duration, SecondsOf(duration),
-                request.CanLoseANode ? SecondsOf(duration, isAway: true) : null))];
+                request.CanLoseANode ? SecondsOf(duration, isOneOffline: true) : null))];
         // Keep only minimum view durations with which the network does not fall behind schedule.
         Steps = [.. tried.Where(KeepsUp).Reverse().SkipWhile(IsTooFast).Take(1)];
         if (Steps.Count > 0) Steps = [.. tried.SkipWhile(duration => duration > Steps[0]), Default];
         var delay = new SimDuration(long.Max(0, (long)(SecondsOf(Default) * 1e9) - Default.Nanoseconds));
         Deadlines = new Deadlines(request, config, SecondsOf(Default));
-        FallbackState at = request.IsMissed
+        FallbackState state = request.IsMissed
             ? request.At with { Now = Deadlines.Earliest(request.At.View) } : request.At;
-        Unmoved = Follow([Default], isMoved: false);
-        Moved = Follow([Default], isMoved: true);
-        Held = Steps.Count == 0 ? null : Follow(Steps, isMoved: true);
+        WithCurrentSchedule = Predict([Default], isMoved: false);
+        WithMovedSchedule = Predict([Default], isMoved: true);
+        WithRateLimit = Steps.Count == 0 ? null : Predict(Steps, isMoved: true);
 
-        Forecast Follow(IReadOnlyList<SimDuration> shortest, bool isMoved) =>
-            Forecast.Of(at, request.Recovery, config, delay, shortest, isMoved);
+        Forecast Predict(IReadOnlyList<SimDuration> minViewDuration, bool isMoved) =>
+            Forecast.Of(state, request.Recovery, config, delay, minViewDuration, isMoved);
     }
 
     /// <summary>The earliest start times of views.</summary>
@@ -54,7 +54,7 @@ internal sealed class BlockRateForecast
     /// <summary>
     /// The longest minimum view duration that keeps the schedule with one consensus node offline; null if none does.
     /// </summary>
-    public TriedView? WithOneAway => Tried.FirstOrDefault(view => view.SecondsWithOneAway < planned);
+    public TriedView? WithOneOffline => Tried.FirstOrDefault(view => view.SecondsWithOneOffline < targetViewSeconds);
 
     /// <summary>
     /// The minimum view durations to apply in turn: one that prevents a block-rate surge, then shorter ones down to the
@@ -63,43 +63,45 @@ internal sealed class BlockRateForecast
     public IReadOnlyList<SimDuration> Steps { get; }
 
     /// <summary>The view-rate forecast with the configured flags and the epoch contract's current schedule.</summary>
-    public Forecast Unmoved { get; }
+    public Forecast WithCurrentSchedule { get; }
 
     /// <summary>
     /// The view-rate forecast if the nodes keep their flags, and the epoch contract's schedule is moved to the recovery
     /// epoch's end.
     /// </summary>
-    public Forecast Moved { get; }
+    public Forecast WithMovedSchedule { get; }
 
     /// <summary>
     /// The view-rate forecast with the epoch schedule moved, and the minimum view duration lowered stepwise.
     /// </summary>
-    public Forecast? Held { get; }
+    public Forecast? WithRateLimit { get; }
 
     /// <summary>
     /// The peak views per second if the nodes use the minimum view duration <c>Steps[0]</c>; null if <c>Steps</c> is
     /// empty.
     /// </summary>
-    public double? RateLimit => Held is null ? null : Math.Max(Held.Fastest, 1 / SecondsOf(Steps[0]));
+    public double? RateLimit => WithRateLimit is null ? null : Math.Max(WithRateLimit.Fastest, 1 / SecondsOf(Steps[0]));
 
     /// <summary>
     /// Seconds needed to recover a one-hour lag behind the epoch schedule; null if views are too slow.
     /// </summary>
     public double? SecondsPerHourLate(double viewSeconds) =>
-        viewSeconds < planned ? 3600 * viewSeconds / (planned - viewSeconds) : null;
+        viewSeconds < targetViewSeconds ? 3600 * viewSeconds / (targetViewSeconds - viewSeconds) : null;
 
-    private bool KeepsUp(SimDuration shortest) => SecondsOf(shortest) < planned;
+    private bool KeepsUp(SimDuration minViewDuration) => SecondsOf(minViewDuration) < targetViewSeconds;
 
-    private bool IsTooFast(SimDuration shortest) => planned / SecondsOf(shortest) > Forecast.TooFast;
+    private bool IsTooFast(SimDuration minViewDuration) =>
+        targetViewSeconds / SecondsOf(minViewDuration) > Forecast.TooFast;
 
-    private double SecondsOf(SimDuration shortest, bool isAway = false) =>
-        viewSeconds[(shortest == Default ? ShortestViews.Default : ShortestViews.SetOf(shortest), isAway)];
+    private double SecondsOf(SimDuration minViewDuration, bool isOneOffline = false) =>
+        viewSeconds[(minViewDuration == Default ? ShortestViews.Default : ShortestViews.SetOf(minViewDuration),
+            isOneOffline)];
 }
 
 /// <summary>A minimum view duration, and the resulting view time while behind schedule.</summary>
 /// <param name="Seconds">With all nodes online.</param>
-/// <param name="SecondsWithOneAway">With a consensus node offline; null if the committee needs them all.</param>
-internal sealed record TriedView(SimDuration Shortest, double Seconds, double? SecondsWithOneAway);
+/// <param name="SecondsWithOneOffline">With a consensus node offline; null if the committee needs them all.</param>
+internal sealed record TriedView(SimDuration Shortest, double Seconds, double? SecondsWithOneOffline);
 
 /// <summary>Generates the scenario that tests several minimum view durations on a network behind schedule.</summary>
 internal static class ShortestViews
@@ -110,7 +112,7 @@ internal static class ShortestViews
     /// <summary>The name of the condition with one consensus node offline.</summary>
     public const string Away = "one-away";
 
-    private const long Step = 100;
+    private const long StepMilliseconds = 100;
 
     /// <summary>Multiples of 100 ms between the nodes' minimum view duration and the target view time, the longest
     /// first.</summary>
@@ -118,14 +120,14 @@ internal static class ShortestViews
     {
         List<SimDuration> steps = [];
         long max = long.Min(viewTime.Nanoseconds - 1, config.MaxViewDuration.Nanoseconds)
-            / SimDuration.NanosecondsPerMillisecond / Step * Step;
+            / SimDuration.NanosecondsPerMillisecond / StepMilliseconds * StepMilliseconds;
         for (var step = SimDuration.FromMilliseconds(max); step > config.MinViewDuration;
-            step -= SimDuration.FromMilliseconds(Step))
+            step -= SimDuration.FromMilliseconds(StepMilliseconds))
             steps.Add(step);
         return steps;
     }
 
-    public static string SetOf(SimDuration shortest) => $"shortest-{GoDuration.FormatFlag(shortest)}";
+    public static string SetOf(SimDuration minViewDuration) => $"shortest-{GoDuration.FormatFlag(minViewDuration)}";
 
     /// <summary>The scenario file.</summary>
     /// <remarks>A network that is an hour behind schedule runs at its minimum view duration for the whole run.

@@ -41,29 +41,30 @@ internal sealed class RecoverCommand(
         // Validates the results folder before anything is written there.
         ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         results.Reserve(file, [NodeScripts.Check, .. ResultsFolder.FilesOf(Page)]);
-        CruiseControlConfig config = Written([]).Scenarios[0].Sets[0].Parameters.CruiseControl;
+        CruiseControlConfig config = WriteScenario([]).Scenarios[0].Sets[0].Parameters.CruiseControl;
         if (!config.Enabled)
             throw new ScenarioException($"--profile: {request.Profile} disables the block-time controller, which the "
                 + "deadlines depend on; set cruise-ctl-enabled to true");
-        Batch batch = new(Written(ShortestViews.Below(request.At.Lengths.ViewTime, config)),
+        Batch batch = new(WriteScenario(ShortestViews.Below(request.At.Lengths.ViewTime, config)),
             options with { File = file }, options.ProgressOutput?.Writer ?? output, error, columns)
         {
             // The simulation report is secondary, so its path is printed last.
             PrintsPage = false,
         };
-        Dictionary<(string Set, bool IsAway), double> viewSeconds = [];
-        foreach (ScenarioRuns on in batch.Simulate(batch.Plan, cancel))
+        Dictionary<(string Set, bool IsOneOffline), double> viewSeconds = [];
+        foreach (ScenarioRuns runs in batch.Simulate(batch.Plan, cancel))
         {
-            bool isAway = on.Scenario.Variant is not null;
-            foreach (IGrouping<string, Measurement> set in on.Measured.GroupBy(
+            bool isOneOffline = runs.Scenario.Variant is not null;
+            foreach (IGrouping<string, Measurement> set in runs.Measured.GroupBy(
                 run => run.Key.Set))
             {
-                if (set.Average(run => run[ViewTimes.Mean.Name]) is { } mean) viewSeconds[(set.Key, isAway)] = mean;
+                if (set.Average(run => run[ViewTimes.Mean.Name]) is { } mean)
+                    viewSeconds[(set.Key, isOneOffline)] = mean;
                 // No view time was measured: with unequal weights, one offline node can stall the committee.
-                else if (isAway) viewSeconds[(set.Key, isAway)] = double.PositiveInfinity;
+                else if (isOneOffline) viewSeconds[(set.Key, isOneOffline)] = double.PositiveInfinity;
             }
 
-            if (!isAway) batch.Page.Add(Evaluator.Evaluate(on));
+            if (!isOneOffline) batch.Page.Add(Evaluator.Evaluate(runs));
         }
 
         int code = batch.Finish();
@@ -79,7 +80,7 @@ internal sealed class RecoverCommand(
             + $"Simulation report: {batch.PageFile} (scenario: {file})\n");
         return code;
 
-        ScenarioFile Written(IReadOnlyList<SimDuration> steps)
+        ScenarioFile WriteScenario(IReadOnlyList<SimDuration> steps)
         {
             NewFile.Replace(file, stream =>
                 stream.Write(Encoding.UTF8.GetBytes(ShortestViews.FileOf(request, command, options.Out, steps))));

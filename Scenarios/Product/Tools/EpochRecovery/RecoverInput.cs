@@ -48,17 +48,17 @@ internal sealed record RecoverInput
 
     /// <summary>Reads the files and computes the recovery epoch.</summary>
     /// <exception cref="ScenarioException">The input is incomplete or contradicts itself.</exception>
-    public RecoveryRequest ToOrder()
+    public RecoveryRequest ToRequest()
     {
-        ProtocolSnapshot? saved = Snapshot is null ? null : InFallback(SnapshotReader.Read(Snapshot));
+        ProtocolSnapshot? snapshot = Snapshot is null ? null : RequireFallback(SnapshotReader.Read(Snapshot));
         // Predicting the block rate needs no transaction pipeline, so use mainnet-2024, a mainnet profile that has
         // none.
-        string name = Profile ?? (saved?.ChainId is "flow-mainnet" ? "mainnet-2024" : "testnet-2026");
+        string name = Profile ?? (snapshot?.ChainId is "flow-mainnet" ? "mainnet-2024" : "testnet-2026");
         ProfileFile profile = ProfileOf(name);
-        SnapshotLayer? layer = saved is null
-            ? null : new SnapshotLayer(saved, profile, new SourcePosition(saved.File, 1, 1));
+        SnapshotLayer? layer = snapshot is null
+            ? null : new SnapshotLayer(snapshot, profile, new SourcePosition(snapshot.File, 1, 1));
         EpochLengths lengths = EpochLengths.Of(layer?.Profile ?? profile)!;
-        FallbackState observed = StateOf(saved, lengths, name);
+        FallbackState observed = StateOf(snapshot, lengths, name);
         ulong afterStaking = AfterStaking ?? lengths.DefaultAfterStaking;
         if (afterStaking <= lengths.MinAfterStaking)
             throw new ScenarioException(FormattableString.Invariant(
@@ -70,42 +70,43 @@ internal sealed record RecoverInput
         if (end - observed.TargetEnd > Year)
             throw new ScenarioException("--end: the recovery epoch would last more than a year; check the date");
         if (RecoveryEpoch.Ending(observed, end, afterStaking) is null)
-            throw new ScenarioException(TooShort(observed, end, afterStaking));
-        FallbackState open = observed.IsOpen ? observed : observed.Extended;
+            throw new ScenarioException(DescribeTooShort(observed, end, afterStaking));
+        FallbackState submittable = observed.IsOpen ? observed : observed.Extended;
         YamlNode? nodes = (layer?.Profile ?? profile).Model.Find(ModelFormat.Nodes.Key);
-        return new RecoveryRequest(open, RecoveryEpoch.EndingFrom(open, end, afterStaking), afterStaking, name, Seeds)
+        return new RecoveryRequest(submittable, RecoveryEpoch.EndingFrom(submittable, end, afterStaking), afterStaking,
+            name, Seeds)
         {
             RequestedAt = observed.Now,
-            Counter = Counter ?? saved?.Epoch.Counter,
-            HasClock = saved is not null || At is not null,
-            KnowsTargetEnd = saved is not null || TargetEnd is not null,
+            Counter = Counter ?? snapshot?.Epoch.Counter,
+            HasClock = snapshot is not null || At is not null,
+            KnowsTargetEnd = snapshot is not null || TargetEnd is not null,
             IsMissed = !observed.IsOpen,
             Observed = observed,
-            Snapshot = saved,
+            Snapshot = snapshot,
             Nodes = layer?.Nodes,
             SimulatedClusters = layer?.Clusters,
             CanLoseANode = nodes is null
                 || !NodesFormat.Shape.Read(nodes).Counts.Any(count => count is { Role: Role.Consensus, Count: < 4 }),
-            Sources = SourcesOf(saved, layer, lengths),
+            Sources = SourcesOf(snapshot, layer, lengths),
         };
     }
 
-    private FallbackState StateOf(ProtocolSnapshot? saved, EpochLengths lengths, string profile)
+    private FallbackState StateOf(ProtocolSnapshot? snapshot, EpochLengths lengths, string profile)
     {
-        ulong view = View ?? saved?.View ?? throw Missing("--view");
-        ulong final = FinalView ?? saved?.Timing.FinalView.Value ?? throw Missing("--final-view");
-        long? clock = saved is null ? At : ClockOf(saved, lengths).Seconds;
+        ulong view = View ?? snapshot?.View ?? throw Missing("--view");
+        ulong final = FinalView ?? snapshot?.Timing.FinalView.Value ?? throw Missing("--final-view");
+        long? clock = snapshot is null ? At : ClockOf(snapshot, lengths).Seconds;
         if (clock is null && (TargetEnd ?? End) is not null)
             throw new ScenarioException("--target-end and --end require --at, the time when the view was read");
         // Without a known time, only relative times are shown, so any origin will do.
         FallbackState at = new(lengths, clock ?? 50 * Year, view, final, ViewTime ?? lengths.ViewTime, 0,
-            Extensions ?? (ulong?)saved?.Extensions.Count ?? 1);
+            Extensions ?? (ulong?)snapshot?.Extensions.Count ?? 1);
         string option = FormattableString.Invariant(
             $"{(FinalView is null ? $"{Snapshot}: final view" : "--final-view:")} {final}");
-        if (final < saved?.Timing.FinalView.Value)
+        if (final < snapshot?.Timing.FinalView.Value)
             throw new ScenarioException(FormattableString.Invariant(
-                $"{option} is before the snapshot's final view, {saved.Timing.FinalView.Value}"));
-        if (saved is null && final < lengths.Views)
+                $"{option} is before the snapshot's final view, {snapshot.Timing.FinalView.Value}"));
+        if (snapshot is null && final < lengths.Views)
             throw new ScenarioException($"{option} is less than one epoch of profile {profile}; give the network's "
                 + "epoch lengths with --snapshot or --profile");
         if (view > final) throw new ScenarioException(FormattableString.Invariant($"{option} is before --view {view}"));
@@ -117,14 +118,14 @@ internal sealed record RecoverInput
             throw new ScenarioException($"{option}, or the next extension, is more than a year ahead; check the views");
         if (at.Extensions > (ulong)(100 * Year / long.Max(1, lengths.ExtensionSeconds)))
             throw new ScenarioException("--extensions: so many extensions last more than 100 years; check the number");
-        long end = TargetEnd ?? saved?.Epoch.Timing.Extended(new View(final)).TargetEnd
+        long end = TargetEnd ?? snapshot?.Epoch.Timing.Extended(new View(final)).TargetEnd
             ?? (at with { ViewTime = lengths.ViewTime }).When(final + 1);
         if (TargetEnd is not null && Math.Abs(end - at.Now) > 2 * Year)
             throw new ScenarioException("--target-end: it is more than two years from --at; give UNIX seconds");
         if (end > 200 * Year || at.Now is < 0 or > 200 * Year)
             throw new ScenarioException($"{(At is null ? Snapshot : "--at")}: times must be between 1970 and 2170");
         bool isOverridden = TargetEnd is not null || Extensions is not null;
-        return at with { TargetEnd = end, Setup = isOverridden ? null : saved?.Epoch.Timing };
+        return at with { TargetEnd = end, Setup = isOverridden ? null : snapshot?.Epoch.Timing };
 
         static ScenarioException Missing(string name) => new($"{name} is missing; give it, or a --snapshot");
     }
@@ -133,30 +134,33 @@ internal sealed record RecoverInput
     /// The time from which deadlines count. If only one of --view and --at is given, and it is later than the snapshot,
     /// a note tells the user how the time was chosen.
     /// </summary>
-    private (long Seconds, string? Note) ClockOf(ProtocolSnapshot saved, EpochLengths lengths)
+    private (long Seconds, string? Note) ClockOf(ProtocolSnapshot snapshot, EpochLengths lengths)
     {
         const string Metric = "consensus_hotstuff_cur_view";
-        string own = FormattableString.Invariant($"the snapshot's view {saved.View} at ")
-            + FormattableString.Invariant($"{DateTime.UnixEpoch.AddSeconds(saved.Seconds):yyyy-MM-dd HH:mm:ss} UTC");
+        string moment = FormattableString.Invariant($"the snapshot's view {snapshot.View} at ")
+            + FormattableString.Invariant($"{DateTime.UnixEpoch.AddSeconds(snapshot.Seconds):yyyy-MM-dd HH:mm:ss} UTC");
         switch (View, At)
         {
             // Allow --at up to a minute before the snapshot, as it may be the snapshot's time without seconds.
-            case (null, { } at) when saved.Seconds - at >= 60:
-                throw new ScenarioException($"--at is before {own}; omit it, or add the view at that time ({Metric})");
-            case (null, { } at) when at > saved.Seconds:
-                return (saved.Seconds, $"All times count from {own}, {Words.Time(at - saved.Seconds)} before --at. "
+            case (null, { } at) when snapshot.Seconds - at >= 60:
+                throw new ScenarioException(
+                    $"--at is before {moment}; omit it, or add the view at that time ({Metric})");
+            case (null, { } at) when at > snapshot.Seconds:
+                return (snapshot.Seconds,
+                    $"All times count from {moment}, {Words.Time(at - snapshot.Seconds)} before --at. "
                     + $"That much less time is left. To count from --at, add --view ({Metric}).");
-            case ({ } view, null) when view < saved.View:
-                throw new ScenarioException($"--view is before {own}; omit it, or add the time of that view with --at");
-            case ({ } view, null) when view > saved.View:
-                return (saved.Seconds + (long)lengths.SecondsOf(ulong.Min(view - saved.View, int.MaxValue)),
-                    $"The time of --view is estimated from {own} and the target view time. Add --at to give it.");
+            case ({ } view, null) when view < snapshot.View:
+                throw new ScenarioException(
+                    $"--view is before {moment}; omit it, or add the time of that view with --at");
+            case ({ } view, null) when view > snapshot.View:
+                return (snapshot.Seconds + (long)lengths.SecondsOf(ulong.Min(view - snapshot.View, int.MaxValue)),
+                    $"The time of --view is estimated from {moment} and the target view time. Add --at to give it.");
             default:
-                return (At ?? saved.Seconds, null);
+                return (At ?? snapshot.Seconds, null);
         }
     }
 
-    private RecoverSources SourcesOf(ProtocolSnapshot? saved, SnapshotLayer? layer, EpochLengths lengths)
+    private RecoverSources SourcesOf(ProtocolSnapshot? snapshot, SnapshotLayer? layer, EpochLengths lengths)
     {
         (string Name, object? Value)[] options =
         [
@@ -166,12 +170,12 @@ internal sealed record RecoverInput
         ];
         string[] given = [.. options.Where(option => option.Value is not null).Select(option => option.Name)];
         const string Schedule = "the contract's timing config matches the current epoch's targets";
-        if (saved is not null && layer is not null)
+        if (snapshot is not null && layer is not null)
         {
             return new RecoverSources(
-                [SnapshotLayer.Position(saved), Words.Count(saved.Extensions.Count, "extension"), .. layer.Read],
+                [SnapshotLayer.Position(snapshot), Words.Count(snapshot.Extensions.Count, "extension"), .. layer.Read],
                 given, [.. layer.Assumed, Schedule], layer.Conflicts)
-            { Note = ClockOf(saved, lengths).Note };
+            { Note = ClockOf(snapshot, lengths).Note };
         }
 
         List<string> assumed =
@@ -187,14 +191,15 @@ internal sealed record RecoverInput
         return new RecoverSources([], given, assumed, []);
     }
 
-    private static ProtocolSnapshot InFallback(ProtocolSnapshot saved) => saved switch
+    private static ProtocolSnapshot RequireFallback(ProtocolSnapshot snapshot) => snapshot switch
     {
-        { Phase: SnapshotPhase.Fallback } => saved,
-        { IsFallbackTriggered: true } => throw new ScenarioException($"{saved.File}: epoch fallback mode (EFM) is "
+        { Phase: SnapshotPhase.Fallback } => snapshot,
+        { IsFallbackTriggered: true } => throw new ScenarioException($"{snapshot.File}: epoch fallback mode (EFM) is "
             + "triggered, but the next epoch is committed, so nodes reject a recovery; save a new snapshot after view "
-            + saved.Timing.FinalView.Value.ToString("N0", CultureInfo.InvariantCulture)),
-        _ => throw new ScenarioException($"{saved.File}: nothing to recover: the network is not in epoch fallback mode "
-            + $"(EFM). Read: {SnapshotLayer.Position(saved)}"),
+            + snapshot.Timing.FinalView.Value.ToString("N0", CultureInfo.InvariantCulture)),
+        _ => throw new ScenarioException(
+            $"{snapshot.File}: nothing to recover: the network is not in epoch fallback mode "
+            + $"(EFM). Read: {SnapshotLayer.Position(snapshot)}"),
     };
 
     private static ProfileFile ProfileOf(string name)
@@ -216,7 +221,8 @@ internal sealed record RecoverInput
             && profile.Model.Find(ModelFormat.Protocol.Key) is not null;
     }
 
-    private static string TooShort(FallbackState at, long end, ulong afterStaking) => FormattableString.Invariant(
+    private static string DescribeTooShort(FallbackState at, long end, ulong afterStaking) =>
+        FormattableString.Invariant(
         $"the recovery epoch would last {end - at.TargetEnd} s from the current epoch's target end, but needs more ")
         + FormattableString.Invariant($"than {afterStaking} views ({Words.Time(at.Lengths.SecondsOf(afterStaking))}); ")
         + "give a longer --duration or a later --end";

@@ -24,7 +24,7 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
     private string RecoveryCounter => request.Counter is { } counter ? Plain(counter + 1) : "the nodes' counter + 1";
 
     public Sheet Make() => new("Recovery from epoch fallback mode (EFM)", Lead(),
-        [Arguments(), Steps(), Missed(), Rejected(), Surge(), Inputs()],
+        [ArgumentsPart(), Steps(), MissedPart(), RejectedPart(), SurgePart(), InputsPart()],
         [
             $"Simulated with {Build.Name} and profile {request.Profile}, {Words.Count(request.Seeds, "seed")} per "
                 + $"minimum "
@@ -35,9 +35,9 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         Summary = [.. Summary()],
         Facts =
         [
-            ("Submit by", Short(deadlines.Earliest(at.LastToSubmit))),
-            ("Recovery epoch begins, at the earliest", Short(deadlines.Earliest(recovery.FirstView))),
-            ("Its target end", Short(recovery.TargetEnd)), ("Its target end on a retry", Short(later.TargetEnd)),
+            ("Submit by", TimeOf(deadlines.Earliest(at.LastToSubmit))),
+            ("Recovery epoch begins, at the earliest", TimeOf(deadlines.Earliest(recovery.FirstView))),
+            ("Its target end", TimeOf(recovery.TargetEnd)), ("Its target end on a retry", TimeOf(later.TargetEnd)),
         ],
     };
 
@@ -47,24 +47,24 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
             ? $"It is too late for the current extension. Wait for view {Number(at.View)}, at the earliest "
                 + $"{When(at.View)}. "
             : "";
-        string pace = !request.KnowsTargetEnd
+        string lag = !request.KnowsTargetEnd
             ? " This assumes that the network is on schedule. If it is behind, that view can come as early as "
-                + $"{Short(deadlines.EarliestIfBehind(at.LastToSubmit))}; give --snapshot or --target-end to be sure."
+                + $"{TimeOf(deadlines.EarliestIfBehind(at.LastToSubmit))}; give --snapshot or --target-end to be sure."
             : deadlines.SecondsBehind >= 60
                 ? $" The network is {SnapshotLayer.Lag(deadlines.SecondsBehind)} and catches up, so views are shorter "
                     + "than their target."
                 : "";
-        return $"{missed}Submit the recovery before view {Number(at.LastToSubmit)}, {When(at.LastToSubmit)}.{pace}"
+        return $"{missed}Submit the recovery before view {Number(at.LastToSubmit)}, {When(at.LastToSubmit)}.{lag}"
             + (request.HasClock
-                ? $" Relative times count from {Short(request.RequestedAt)} UTC, when the view was read." : "")
+                ? $" Relative times count from {TimeOf(request.RequestedAt)} UTC, when the view was read." : "")
             + (memberProblems.Count == 0 ? ""
-                : $" Warning: nodes would reject a recovery with the current members: {Joined(memberProblems)}");
+                : $" Warning: nodes would reject a recovery with the current members: {JoinSentence(memberProblems)}");
     }
 
     private IEnumerable<(string, string)> Summary()
     {
         yield return ("Arguments", ArgumentsOf(recovery));
-        yield return ("Block rate surge", Surge().Answer);
+        yield return ("Block rate surge", SurgePart().Answer);
         if (request.Sources.Note is { } note) yield return ("Note", note);
         if (deadlines.IsTargetReachable) yield break;
         yield return ("Warning", "With the profile's flags the network cannot hold its target view time of "
@@ -72,7 +72,7 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
             + "other cruise-ctl flags, give them in a --profile file: they change all times and rates here.");
     }
 
-    private SheetPart Arguments() => new("What do you submit?",
+    private SheetPart ArgumentsPart() => new("What do you submit?",
         $"The recoverEpoch transaction (recover_epoch.cdc), for an epoch of {Number(recovery.Views)} views with a "
         + $"staking phase of {Number(recovery.StakingViews)} views.")
     {
@@ -115,8 +115,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
 
     private string[] Row(string name, FallbackState state, RecoveryEpoch epoch) =>
     [
-        name, Short(deadlines.Earliest(state.LastToSubmit)), Number(state.LastToSubmit), Number(epoch.FirstView),
-        Number(epoch.Views), Number(epoch.StakingViews), $"{Number((ulong)epoch.Seconds)} s", Short(epoch.TargetEnd),
+        name, TimeOf(deadlines.Earliest(state.LastToSubmit)), Number(state.LastToSubmit), Number(epoch.FirstView),
+        Number(epoch.Views), Number(epoch.StakingViews), $"{Number((ulong)epoch.Seconds)} s", TimeOf(epoch.TargetEnd),
     ];
 
     private SheetPart Steps() =>
@@ -127,22 +127,22 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
     private static SheetStep FetchTool => NodeScripts.FetchTool(Actor.Governance, "the consensus nodes' version",
         "Get it before anything else: it generates the arguments.");
 
-    private static string Limiting(SimDuration shortest) => NodeScripts.Admin("set-config",
+    private static string CommandToLimit(SimDuration shortest) => NodeScripts.Admin("set-config",
         $$"""{"cruise-ctl-min-view-duration": "{{GoDuration.FormatFlag(shortest)}}"}""");
 
     private IEnumerable<SheetStep> RateLimit()
     {
-        if (forecast.Held is not { } held) yield break;
-        string offline = forecast.WithOneAway is { } away && away.Shortest < forecast.Steps[0]
-            ? $" While a consensus node is offline, use {GoDuration.FormatFlag(away.Shortest)}, or the network falls "
+        if (forecast.WithRateLimit is not { } limited) yield break;
+        string offline = forecast.WithOneOffline is { } safe && safe.Shortest < forecast.Steps[0]
+            ? $" While a consensus node is offline, use {GoDuration.FormatFlag(safe.Shortest)}, or the network falls "
                 + "behind schedule."
             : "";
-        string updated = recovery.AheadOfSchedule(at) != 0 && forecast.RateLimit - held.Fastest >= 0.1
-            ? FormattableString.Invariant($", and about {held.Fastest:0.0} with the timing config updated")
+        string updated = recovery.AheadOfSchedule(at) != 0 && forecast.RateLimit - limited.Fastest >= 0.1
+            ? FormattableString.Invariant($", and about {limited.Fastest:0.0} with the timing config updated")
             : "";
         yield return new("Limit the block rate", Actor.Consensus,
             $"Send the admin command set-config to every node, and again after any restart.{offline}",
-            Limiting(forecast.Steps[0]), FormattableString.Invariant(
+            CommandToLimit(forecast.Steps[0]), FormattableString.Invariant(
                 $"The old and the new value. The rate is then at most {forecast.RateLimit:0.0} blocks/s{updated}."),
             "Tell the coordinator that this node has no limit.");
     }
@@ -199,12 +199,12 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
                     + $"{Words.Time(Math.Abs(ahead))} too {(ahead > 0 ? "early" : "late")}.");
         }
 
-        if (forecast.Held is not { Lowered: [var first, ..] }) yield break;
+        if (forecast.WithRateLimit is not { Lowered: [var first, ..] }) yield break;
         string values = string.Join(", then ", forecast.Steps.Skip(1).Select(GoDuration.FormatFlag));
         yield return new("Lift the limit", Actor.Consensus,
             $"{(ahead == 0 ? "Send" : "After the timing config is updated, send")} {values}, each after "
                 + $"{Forecast.SettledMinutes} minutes at the target rate. The first is due "
-                + $"{(request.HasClock ? "around " : "")}{Short(first)}.", Limiting(forecast.Steps[1]),
+                + $"{(request.HasClock ? "around " : "")}{TimeOf(first)}.", CommandToLimit(forecast.Steps[1]),
             "The block rate stays at its target.", "Send no lower value until it is back there.");
     }
 
@@ -213,7 +213,7 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         + (request.KnowsTargetEnd ? Plain((ulong)epoch.TargetEnd) : "equal to targetEndTime");
 
     /// <summary>The runbook's section on what to do if the epoch is extended again before the recovery.</summary>
-    private SheetPart Missed()
+    private SheetPart MissedPart()
     {
         FallbackState extended = at.Extended;
         string end = later.TargetEnd == recovery.TargetEnd ? "The target end stays the same, with a shorter epoch."
@@ -237,7 +237,7 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
     /// The runbook's section on a rejected recovery. recover_epoch.cdc calls recoverNewEpoch or recoverCurrentEpoch,
     /// depending on the contract's counter.
     /// </summary>
-    private SheetPart Rejected() => new(IfRejected,
+    private SheetPart RejectedPart() => new(IfRejected,
         "If the transaction failed, the contract is unchanged: fix the cause in its error, and submit again. If it was "
             + "sealed, take these steps.")
     {
@@ -255,17 +255,19 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         ],
     };
 
-    private SheetPart Surge()
+    private SheetPart SurgePart()
     {
         string target = FormattableString.Invariant($"{1 / at.Lengths.ViewTime.TotalSeconds:0.0#} blocks/s");
         return new SheetPart("Does the block rate surge afterwards?",
-            (forecast.Unmoved.RunsAway, forecast.Moved.RunsAway) switch
+            (forecast.WithCurrentSchedule.Surge, forecast.WithMovedSchedule.Surge) switch
             {
                 (null, null) => FormattableString.Invariant(
-                    $"No. It peaks at {forecast.Unmoved.Fastest:0.0} blocks/s; the target is {target}."),
-                ({ } away, null) => $"Yes, unless you update the timing config: {Describe(forecast.Unmoved, away)} The "
+                    $"No. It peaks at {forecast.WithCurrentSchedule.Fastest:0.0} blocks/s; the target is {target}."),
+                ({ } surge, null) =>
+                    $"Yes, unless you update the timing config: {Describe(forecast.WithCurrentSchedule, surge)} The "
                     + $"target is {target}.",
-                (_, { } away) => $"Yes, because the network is behind schedule: {Describe(forecast.Moved, away)} The "
+                (_, { } surge) =>
+                    $"Yes, because the network is behind schedule: {Describe(forecast.WithMovedSchedule, surge)} The "
                     + $"target is {target}.",
             })
         {
@@ -281,58 +283,59 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
                     $"{GoDuration.FormatFlag(tried.Shortest)}"
                         + $"{(tried.Shortest == forecast.Default ? " (profile)" : "")}",
                     FormattableString.Invariant($"{1 / tried.Seconds:0.0}"),
-                    tried.SecondsWithOneAway is { } slow ? FormattableString.Invariant($"{1 / slow:0.0}") : "no quorum",
+                    tried.SecondsWithOneOffline is { } slow ? FormattableString.Invariant($"{1 / slow:0.0}")
+                        : "no quorum",
                     forecast.SecondsPerHourLate(tried.Seconds) is { } needed ? Words.Time(needed) : "never",
                 ]),
             ],
         };
     }
 
-    private SheetPart Inputs()
+    private SheetPart InputsPart()
     {
         RecoverSources sources = request.Sources;
         List<(string, string)> points = [];
-        if (sources.Read.Count > 0) points.Add(($"Read from {request.Snapshot?.File}", Joined(sources.Read)));
+        if (sources.Read.Count > 0) points.Add(($"Read from {request.Snapshot?.File}", JoinSentence(sources.Read)));
         if (sources.Given.Count > 0)
             points.Add(("Given as options", string.Join(", ", sources.Given)
                 + (sources.Read.Count > 0 ? "; these override the snapshot." : ".")));
         if (sources.Assumed.Count > 0)
-            points.Add(($"Assumed, with profile {request.Profile}", Joined(sources.Assumed)));
+            points.Add(($"Assumed, with profile {request.Profile}", JoinSentence(sources.Assumed)));
         if (sources.Conflicts.Count > 0)
             points.Add(("Conflicts with the profile",
-                $"The snapshot's values (first) apply: {Joined(sources.Conflicts)}"));
+                $"The snapshot's values (first) apply: {JoinSentence(sources.Conflicts)}"));
         points.Add(("Deadlines", "They are rounded down and allow for a network that catches up at "
             + FormattableString.Invariant($"{deadlines.HighestRate:0.0} views/s until it is on schedule. ")
             + "The view is the limit; the time is an early estimate."));
         return new SheetPart("What is this based on?", "") { Points = points };
     }
 
-    private string Describe(Forecast forecast, (long From, long Until) away) =>
+    private string Describe(Forecast forecast, (long From, long Until) surge) =>
         FormattableString.Invariant($"up to {forecast.Fastest:0.0} blocks/s, ")
-        + $"{From(away.From)}, for {(forecast.IsOver ? Words.Time(away.Until - away.From) : "two weeks or more")}.";
+        + $"{From(surge.From)}, for {(forecast.IsOver ? Words.Time(surge.Until - surge.From) : "two weeks or more")}.";
 
     /// <summary>A view's earliest time, absolute and relative to the observation.</summary>
     private string When(ulong view)
     {
         long time = deadlines.Earliest(view);
-        return request.HasClock ? $"on {Short(time)} UTC ({After(time)})" : After(time);
+        return request.HasClock ? $"on {TimeOf(time)} UTC ({TimeLeft(time)})" : TimeLeft(time);
     }
 
-    private string From(long time) => time <= request.RequestedAt ? "starting now" : $"starting {Short(time)}";
+    private string From(long time) => time <= request.RequestedAt ? "starting now" : $"starting {TimeOf(time)}";
 
-    private string Short(long time) => request.HasClock
+    private string TimeOf(long time) => request.HasClock
         ? DateTime.UnixEpoch.AddSeconds(time).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
-        : After(time);
+        : TimeLeft(time);
 
     /// <summary>Formats the time left, rounded down to the precision shown, so that a deadline is never late.</summary>
-    private string After(long time)
+    private string TimeLeft(long time)
     {
         long seconds = time - request.RequestedAt;
         long step = seconds switch { < 60 => 1, < 600 => 10, < 2 * 86_400 => 60, _ => 8_640 };
         return $"in {Words.Time(seconds / step * step)}";
     }
 
-    private static string Joined(IReadOnlyList<string> items) => string.Join("; ", items) + ".";
+    private static string JoinSentence(IReadOnlyList<string> items) => string.Join("; ", items) + ".";
 
     private static string Number(ulong number) => number.ToString("N0", CultureInfo.InvariantCulture);
 

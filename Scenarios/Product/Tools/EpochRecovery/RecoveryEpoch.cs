@@ -16,27 +16,27 @@ internal sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong Staking
     /// <summary>The recovery epoch with a given end time; null if that leaves no staking phase.</summary>
     /// <remarks>Nodes aim at the current epoch's target end time, so the duration counts from there, not from
     /// now.</remarks>
-    /// <param name="at">The network's state.</param>
+    /// <param name="state">The network's state.</param>
     /// <param name="end">The target end time.</param>
     /// <param name="afterStaking">Views that follow the staking phase.</param>
-    public static RecoveryEpoch? Ending(FallbackState at, long end, ulong afterStaking)
+    public static RecoveryEpoch? Ending(FallbackState state, long end, ulong afterStaking)
     {
-        long seconds = end - at.TargetEnd;
-        ulong views = seconds > 0 ? at.Lengths.ViewsIn(seconds) : 0;
+        long seconds = end - state.TargetEnd;
+        ulong views = seconds > 0 ? state.Lengths.ViewsIn(seconds) : 0;
         return views > afterStaking
-            ? new RecoveryEpoch(at.FinalView + 1, views, views - afterStaking, seconds, end)
+            ? new RecoveryEpoch(state.FinalView + 1, views, views - afterStaking, seconds, end)
             : null;
     }
 
-    /// <summary>Like <c>TrialOutcome</c>, but postpones the end by whole regular epochs until a staking phase fits.
+    /// <summary>Like <see cref="Ending"/>, but postpones the end by whole regular epochs until a staking phase fits.
     /// </summary>
     /// <inheritdoc cref="Ending"/>
-    public static RecoveryEpoch EndingFrom(FallbackState at, long end, ulong afterStaking)
+    public static RecoveryEpoch EndingFrom(FallbackState state, long end, ulong afterStaking)
     {
         while (true)
         {
-            if (Ending(at, end, afterStaking) is { } recovery) return recovery;
-            end += (long)at.Lengths.Seconds;
+            if (Ending(state, end, afterStaking) is { } recovery) return recovery;
+            end += (long)state.Lengths.Seconds;
         }
     }
 
@@ -44,7 +44,7 @@ internal sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong Staking
     /// Seconds by which the epoch contract's schedule shortens the first epoch after the recovery epoch; negative if it
     /// lengthens that epoch.
     /// </summary>
-    public long AheadOfSchedule(FallbackState at) => TargetEnd + (long)at.Lengths.Seconds - at.Scheduled(2);
+    public long AheadOfSchedule(FallbackState state) => TargetEnd + (long)state.Lengths.Seconds - state.Scheduled(2);
 }
 
 /// <summary>The state of a network in epoch fallback mode (EFM). Times are seconds on one clock.</summary>

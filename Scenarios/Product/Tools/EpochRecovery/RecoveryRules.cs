@@ -13,7 +13,7 @@ internal static class RecoveryRules
     /// <summary>The first rule that the views and times break; null if they satisfy all.</summary>
     public static string? Violation(FallbackState at, RecoveryEpoch epoch)
     {
-        ulong dkg = at.Lengths.KeyViews;
+        ulong dkg = at.Lengths.DkgViews;
         if (epoch.StakingViews == 0) return "the contract requires stakingEndView to be at least startView";
         if (epoch.StakingViews + dkg >= epoch.Views)
             return "the contract's isValidPhaseConfiguration requires the epoch to be longer than its staking phase "

@@ -52,7 +52,7 @@ internal static class FlowGoMetrics
         Stored("consensus_compliance_current_dkg_phase2_final_view", "Final view of phase 2 of this epoch's DKG."),
         Stored("consensus_compliance_current_dkg_phase3_final_view", "Final view of phase 3 of this epoch's DKG."),
         OfChain("collection_proposal_finalized_height", "The latest finalized height of the cluster's chain."),
-        .. Parts(Collections, "histogram", "Transactions per finalized cluster block.", "_bucket",
+        .. ExpandFamily(Collections, "histogram", "Transactions per finalized cluster block.", "_bucket",
             Buckets.Select(bucket => bucket.Label)).Select(part => part with { HasChain = true }),
         // A counter in flow-go. It is exported with type "unknown", as an OpenMetrics counter's name must end in
         // _total.
@@ -76,11 +76,11 @@ internal static class FlowGoMetrics
 
     private static ScrapedMetric Stored(string name, string meaning) => new(name, meaning) { IsStored = true };
 
-    private static IEnumerable<ScrapedMetric> Latency(string name, string state) => Parts(name, "summary",
+    private static IEnumerable<ScrapedMetric> Latency(string name, string state) => ExpandFamily(name, "summary",
         $"Time from receiving a transaction until it is {state}; quantiles of the last 10 minutes.", "",
         Quantiles.Select(quantile => quantile.Label));
 
-    private static IEnumerable<ScrapedMetric> Parts(
+    private static IEnumerable<ScrapedMetric> ExpandFamily(
         string family, string type, string meaning, string suffix, IEnumerable<string> labels) =>
         labels.Select(label => (Suffix: suffix, Label: label)).Append(("_sum", "")).Append(("_count", ""))
             .Select(part => new ScrapedMetric(family + part.Item1, meaning)
@@ -98,17 +98,17 @@ internal sealed class MetricValues
     public void Set(string metric, double value, string label = "") =>
         values[FlowGoMetrics.PlaceOf(metric, label)] = value;
 
-    public void Add(string metric, double more, string label = "")
+    public void Add(string metric, double increment, string label = "")
     {
-        ref double known = ref values[FlowGoMetrics.PlaceOf(metric, label)];
-        known = (double.IsNaN(known) ? 0 : known) + more;
+        ref double total = ref values[FlowGoMetrics.PlaceOf(metric, label)];
+        total = (double.IsNaN(total) ? 0 : total) + increment;
     }
 
-    public void Clear(Func<ScrapedMetric, bool> which)
+    public void Clear(Func<ScrapedMetric, bool> isCleared)
     {
         for (int i = 0; i < values.Length; i++)
         {
-            if (which(FlowGoMetrics.All[i])) values[i] = double.NaN;
+            if (isCleared(FlowGoMetrics.All[i])) values[i] = double.NaN;
         }
     }
 

@@ -14,22 +14,22 @@ internal static class BaselineText
 
     /// <summary>Marks a digest that cannot be compared. A scenario keeps it until an <c>--accept</c> includes it.
     /// </summary>
-    private const string OldMark = "1:";
+    private const string OldDigestMark = "1:";
     private const string AcceptedMark = "accepted ";
     private const string ScenarioMark = "scenario: ";
     private const string SetMark = "set: ";
     private const string ReleaseMark = "release: ";
     private const string PlanMark = "plan: ";
     private const string FilesMark = "files: ";
-    private const string TurnedMark = "turned: ";
+    private const string ReversalMark = "turned: ";
     private const string MetricsMark = "metrics: ";
     private const string FigureHeading = "figure";
-    private static readonly string[] Before = ["seed", "asked", "digest", "wrong"];
+    private static readonly string[] LeadingColumns = ["seed", "asked", "digest", "wrong"];
     private const string Checkpoints = "checkpoints";
-    private const string Restore = "restore the file from version control, or delete it and create a new one "
+    private const string RestoreAdvice = "restore the file from version control, or delete it and create a new one "
         + "with --accept";
 
-    private static readonly HashSet<string> Main = MetricCatalogue.All.Where(metric => metric.IsHeadline)
+    private static readonly HashSet<string> HeadlineMetrics = MetricCatalogue.All.Where(metric => metric.IsHeadline)
         .Select(metric => metric.Name).ToHashSet();
 
     public static void Write(TextWriter text, Baseline baseline)
@@ -38,7 +38,7 @@ internal static class BaselineText
         foreach (Acceptance acceptance in baseline.Accepted)
             text.Write($"{AcceptedMark}{acceptance.Date:yyyy-MM-dd}: {acceptance.Why}\n");
         text.Write($"{FilesMark}{baseline.Files}\n");
-        foreach (string line in baseline.Turned) text.Write($"{TurnedMark}{line}\n");
+        foreach (string line in baseline.Turned) text.Write($"{ReversalMark}{line}\n");
         foreach (IGrouping<(string Scenario, string Set), BaselineRun> block in
             baseline.Runs.GroupBy(run => (run.Key.Scenario, run.Key.Set)))
         {
@@ -59,7 +59,7 @@ internal static class BaselineText
         List<Acceptance> accepted = [];
         string[] metrics = [];
         string files = "";
-        List<string> turned = [];
+        List<string> reversals = [];
         string[] lines = file.Text.ReplaceLineEndings("\n").Split('\n');
         bool isKnown = lines[0] is Format or BaselineMigration.First or BaselineMigration.UpTo0120;
         if (lines[0].StartsWith(Family, StringComparison.Ordinal) && !isKnown)
@@ -72,30 +72,32 @@ internal static class BaselineText
             try
             {
                 if (i == 0) Require(isKnown);
-                else if (After(AcceptedMark, line) is { } acceptance) accepted.Add(AcceptanceOf(acceptance));
-                else if (After(MetricsMark, line) is { } names) metrics = names.Split(' ');
-                else if (After(FilesMark, line) is { } hash) files = hash;
-                else if (After(TurnedMark, line) is { } verdict) turned.Add(verdict);
-                else if (After(ScenarioMark, line) is { } scenario) blocks.Scenario = scenario;
-                else if (After(SetMark, line) is { } set) blocks.Set = set;
-                else if (After(ReleaseMark, line) is { } release) blocks.Release = new Version(release);
-                else if (After(PlanMark, line) is { } plan) blocks.Add(plan);
-                else blocks.Take(line.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+                else if (ValueAfter(AcceptedMark, line) is { } acceptance) accepted.Add(AcceptanceOf(acceptance));
+                else if (ValueAfter(MetricsMark, line) is { } names) metrics = names.Split(' ');
+                else if (ValueAfter(FilesMark, line) is { } hash) files = hash;
+                else if (ValueAfter(ReversalMark, line) is { } verdict) reversals.Add(verdict);
+                else if (ValueAfter(ScenarioMark, line) is { } scenario) blocks.Scenario = scenario;
+                else if (ValueAfter(SetMark, line) is { } set) blocks.Set = set;
+                else if (ValueAfter(ReleaseMark, line) is { } release) blocks.Release = new Version(release);
+                else if (ValueAfter(PlanMark, line) is { } plan) blocks.Add(plan);
+                else blocks.ReadRow(line.Split(' ', StringSplitOptions.RemoveEmptyEntries));
             }
-            catch (Exception wrong) when (wrong is FormatException or IndexOutOfRangeException or ArgumentException
+            catch (Exception error) when (error is FormatException or IndexOutOfRangeException or ArgumentException
                 or KeyNotFoundException or OverflowException)
             {
-                throw new SourcePosition(file.Name, i + 1, 1).Error($"invalid line in the baseline file; {Restore}");
+                throw new SourcePosition(file.Name, i + 1, 1)
+                    .Error($"invalid line in the baseline file; {RestoreAdvice}");
             }
         }
 
         // The metrics line comes last, so its absence reveals truncation.
         return metrics.Length > 0
-            ? BaselineMigration.Migrate(lines[0], new Baseline(accepted, files, turned, blocks.Runs, metrics))
-            : throw new SourcePosition(file.Name, lines.Length, 1).Error($"the baseline file is truncated; {Restore}");
+            ? BaselineMigration.Migrate(lines[0], new Baseline(accepted, files, reversals, blocks.Runs, metrics))
+            : throw new SourcePosition(file.Name, lines.Length, 1)
+                .Error($"the baseline file is truncated; {RestoreAdvice}");
     }
 
-    private static string? After(string mark, string line) =>
+    private static string? ValueAfter(string mark, string line) =>
         line.StartsWith(mark, StringComparison.Ordinal) ? line[mark.Length..] : null;
 
     private static Acceptance AcceptanceOf(string text)
@@ -104,25 +106,25 @@ internal static class BaselineText
         return new Acceptance(DateOnly.ParseExact(parts[0], "yyyy-MM-dd", CultureInfo.InvariantCulture), parts[1]);
     }
 
-    private static void Require(bool isSo)
+    private static void Require(bool condition)
     {
-        if (!isSo) throw new FormatException();
+        if (!condition) throw new FormatException();
     }
 
     private static void Write(TextWriter text, BaselineRun[] runs, IReadOnlyList<string> metrics)
     {
         string[] measured = [.. metrics.Where(metric => runs.Any(run => run.Figures.ContainsKey(metric)))];
-        string[] main = [.. measured.Where(Main.Contains)];
-        Write(text, [[.. Before, .. main, Checkpoints], .. runs.Select(run => (string[])[
+        string[] headline = [.. measured.Where(HeadlineMetrics.Contains)];
+        Write(text, [[.. LeadingColumns, .. headline, Checkpoints], .. runs.Select(run => (string[])[
             run.Key.Seed.ToString(CultureInfo.InvariantCulture), run.InputHash,
-            (run.IsDigestOld ? OldMark : "") + run.Digest, Words(run.Wrong),
-            .. main.Select(metric => Figure(run, metric)),
-            Words(run.Checkpoints.Select(at => FormattableString.Invariant($"{at.View.Value}:{at.Digest}")))])]);
-        string[] others = [.. measured.Where(metric => !Main.Contains(metric))];
+            (run.IsDigestOld ? OldDigestMark : "") + run.Digest, JoinCell(run.Wrong),
+            .. headline.Select(metric => FormatValue(run, metric)),
+            JoinCell(run.Checkpoints.Select(at => FormattableString.Invariant($"{at.View.Value}:{at.Digest}")))])]);
+        string[] others = [.. measured.Where(metric => !HeadlineMetrics.Contains(metric))];
         if (others.Length == 0) return;
         text.Write("\n");
         Write(text, [[FigureHeading, .. runs.Select(run => run.Key.Seed.ToString(CultureInfo.InvariantCulture))],
-            .. others.Select(metric => (string[])[metric, .. runs.Select(run => Figure(run, metric))]),
+            .. others.Select(metric => (string[])[metric, .. runs.Select(run => FormatValue(run, metric))]),
             .. HaltRow(runs),
             .. others.Where(RateMetrics.Has).Select(metric =>
                 (string[])[metric + CountToken.Suffix,
@@ -138,11 +140,11 @@ internal static class BaselineText
         return [[SafetyMeasure.HaltedAtEnd.Name, .. words]];
     }
 
-    private static string Figure(BaselineRun run, string metric) =>
+    private static string FormatValue(BaselineRun run, string metric) =>
         MetricToken.Format(run.Figures.TryGetValue(metric, out CensoredValue value) ? value : null);
 
-    private static string Words(IEnumerable<string> words) =>
-        string.Join(',', words) is { Length: > 0 } some ? some : MetricToken.None;
+    private static string JoinCell(IEnumerable<string> words) =>
+        string.Join(',', words) is { Length: > 0 } joined ? joined : MetricToken.None;
 
     private static void Write(TextWriter text, string[][] rows)
     {
@@ -180,7 +182,7 @@ internal static class BaselineText
 
         public void Add(string line) => plan.Add(line);
 
-        public void Take(string[] words)
+        public void ReadRow(string[] words)
         {
             if (words.Length == 0) header = [];
             else if (header.Length == 0) TakeHeader(words);
@@ -191,7 +193,7 @@ internal static class BaselineText
 
         private void TakeHeader(string[] words)
         {
-            Require(words[0] is FigureHeading || words.AsSpan().StartsWith(Before));
+            Require(words[0] is FigureHeading || words.AsSpan().StartsWith(LeadingColumns));
             header = words;
         }
 
@@ -210,15 +212,16 @@ internal static class BaselineText
         private void TakeRun(string[] words)
         {
             Dictionary<string, CensoredValue> measured = [];
-            for (int i = Before.Length; i < words.Length - 1; i++) Add(measured, header[i], words[i]);
+            for (int i = LeadingColumns.Length; i < words.Length - 1; i++) Add(measured, header[i], words[i]);
             RunKey key = KeyOf(words[0]);
             figures.Add(key, measured);
             counts.Add(key, []);
-            string[] wrong = List(words[3]);
-            foreach (string word in wrong) RunFailureCode.Sentence(word);
-            string? old = After(OldMark, words[2]);
-            runs.Add(new BaselineRun(key, words[1], old ?? words[2], [.. List(words[^1]).Select(CheckpointOf)], wrong,
-                measured, plan)
+            string[] failures = SplitCell(words[3]);
+            // This throws for an unknown code.
+            foreach (string code in failures) RunFailureCode.Sentence(code);
+            string? old = ValueAfter(OldDigestMark, words[2]);
+            runs.Add(new BaselineRun(key, words[1], old ?? words[2], [.. SplitCell(words[^1]).Select(CheckpointOf)],
+                failures, measured, plan)
             {
                 IsDigestOld = old is not null,
                 Release = Release,
@@ -234,7 +237,7 @@ internal static class BaselineText
             if (MetricToken.Parse(word) is { } value) figures.Add(metric, value);
         }
 
-        private static string[] List(string word) => word is MetricToken.None ? [] : word.Split(',');
+        private static string[] SplitCell(string word) => word is MetricToken.None ? [] : word.Split(',');
 
         private static Checkpoint CheckpointOf(string word)
         {

@@ -16,7 +16,7 @@ internal sealed class ChangeTests
     private const string Baseline = "baseline";
     private const string Current = "tonight";
 
-    private readonly ChangedMetric[] judged, divergedRuns;
+    private readonly ChangedMetric[] metricTests, divergenceTests;
 
     /// <summary>Tests the metrics of all changed sets.</summary>
     /// <param name="runs">The runs, compared with the baseline.</param>
@@ -27,18 +27,20 @@ internal sealed class ChangeTests
             .OrderByDescending(candidate => candidate.IsPrimary)];
         HypothesisFamily family = new([.. pairs.Select(pair => (Differences[])[pair.Differences])],
             pairs.Count(pair => pair.IsPrimary));
-        divergedRuns = DivergedRuns(runs, criteria);
-        judged = [.. pairs.Where(pair => pair.IsBeyondMargin)
-            .Select(pair => Find(divergedRuns, pair.Key, pair.Metric) ?? pair.Judge(family))];
-        var places = MetricCatalogue.WithPeriods.Index().ToDictionary(entry => entry.Item, entry => entry.Index);
+        divergenceTests = TestDivergedRuns(runs, criteria);
+        metricTests = [.. pairs.Where(pair => pair.IsBeyondMargin)
+            .Select(pair => Find(divergenceTests, pair.Key, pair.Metric) ?? pair.Judge(family))];
+        var catalogueOrder = MetricCatalogue.WithPeriods.Index()
+            .ToDictionary(entry => entry.Item, entry => entry.Index);
         Moved =
         [
-            .. judged.Where(change => places.ContainsKey(change.Metric)).OrderByDescending(change => change.IsPrimary)
+            .. metricTests.Where(change => catalogueOrder.ContainsKey(change.Metric))
+                .OrderByDescending(change => change.IsPrimary)
                 .ThenByDescending(change => (change.VerdictKind is VerdictKind.Worse, change.IsLikelyLoss))
                 .ThenBy(change => PlaceOf(change.VerdictKind))
                 .ThenByDescending(change => change.Metric.IsWindowMetric)
                 .ThenByDescending(change => change.Metric.IsHeadline)
-                .ThenBy(change => places[change.Metric]),
+                .ThenBy(change => catalogueOrder[change.Metric]),
         ];
     }
 
@@ -54,7 +56,7 @@ internal sealed class ChangeTests
 
     /// <summary>A metric's paired test in the given run's set; null if the change is within the margin.</summary>
     public ChangedMetric? Find(RunKey run, MetricDefinition metric) =>
-        Find(judged, run, metric) ?? Find(divergedRuns, run, metric);
+        Find(metricTests, run, metric) ?? Find(divergenceTests, run, metric);
 
     public static int PlaceOf(VerdictKind verdict) => verdict switch
     {
@@ -69,7 +71,7 @@ internal sealed class ChangeTests
     private static ChangedMetric? Find(ChangedMetric[] tests, RunKey run, MetricDefinition metric) =>
         Array.Find(tests, change => (change.Scenario, change.Set, change.Metric) == (run.Scenario, run.Set, metric));
 
-    private static ChangedMetric[] DivergedRuns(
+    private static ChangedMetric[] TestDivergedRuns(
         IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
     {
         MetricDefinition share = RateMetrics.DivergedRun;
@@ -77,7 +79,7 @@ internal sealed class ChangeTests
         [
             .. from set in ChangedSets(runs)
                let ownCriteria = criteria[set[0].Key.Scenario]
-               let sides = Sides(set, DivergedRun.AddedTo)
+               let sides = BuildSamples(set, DivergedRun.AddedTo)
                let paired = Pairs.Of(set[0].Key, sides.Before, sides.Now, share, ownCriteria, longer: 0)
                where paired is not null
                select paired with { IsPrimary = ownCriteria.IsPrimary(share.Name) },
@@ -86,20 +88,20 @@ internal sealed class ChangeTests
         return [.. pairs.Where(pair => pair.IsBeyondMargin).Select(pair => pair.Judge(family))];
     }
 
-    /// <param name="completed">Adds a derived metric to one side of a pair.</param>
-    private static (SetSample Before, SetSample Now) Sides(
-        ComparedRun[] set, Func<BaselineRun, ComparedRun, BaselineRun> completed)
+    /// <param name="addDerived">Adds a derived metric to one side of a pair.</param>
+    private static (SetSample Before, SetSample Now) BuildSamples(
+        ComparedRun[] set, Func<BaselineRun, ComparedRun, BaselineRun> addDerived)
     {
         return (Side(Baseline, run => run.Before!), Side(Current, run => run.Now!));
 
         // Give both sides the same run key, so that a renamed run stays paired with its baseline run.
         SetSample Side(string name, Func<ComparedRun, BaselineRun> line) => new(name, [.. set.Select(run =>
-            completed(line(run), run).As(name) with { Key = run.Key with { Set = name } })]);
+            addDerived(line(run), run).As(name) with { Key = run.Key with { Set = name } })]);
     }
 
     private static IEnumerable<Pairs> PairsOf(ComparedRun[] set, Criteria criteria)
     {
-        (SetSample before, SetSample now) = Sides(set, SafetyMeasure.WithHalt);
+        (SetSample before, SetSample now) = BuildSamples(set, SafetyMeasure.WithHalt);
         int longer = Pairs.Of(set[0].Key, before, now, StallGuard.Metric, criteria, 0) is { Differences: var waits }
             ? StallGuard.Longer(waits)
             : 0;
@@ -109,18 +111,19 @@ internal sealed class ChangeTests
             .Select(metric => Pairs.Of(set[0].Key, before, now, metric, criteria, longer)).OfType<Pairs>()];
         // With an upgrade, divergence and halts are primary metrics too. Each has several possible metrics, so take the
         // first one that the baseline contains.
-        MetricDefinition?[] ofUpgrade = !set[0].Now!.Figures.ContainsKey(DivergenceMetrics.DivergedNodes.Name) ? [] :
+        bool hasUpgrade = set[0].Now!.Figures.ContainsKey(DivergenceMetrics.DivergedNodes.Name);
+        MetricDefinition?[] upgradeMetrics = !hasUpgrade ? [] :
         [
-            First(WindowMetrics.Diverged, DivergenceMetrics.DivergedNodes, PipelineMetrics.DivergedExecutors),
-            First(WindowMetrics.Halted, SafetyMeasure.HaltedAtEnd),
+            FirstAvailable(WindowMetrics.Diverged, DivergenceMetrics.DivergedNodes, PipelineMetrics.DivergedExecutors),
+            FirstAvailable(WindowMetrics.Halted, SafetyMeasure.HaltedAtEnd),
         ];
         return pairs.Select(pair => pair with
         {
-            IsPrimary = ofUpgrade.Contains(pair.Metric)
+            IsPrimary = upgradeMetrics.Contains(pair.Metric)
                 || criteria.Decides.Contains(pair.Metric.Name),
         });
 
-        MetricDefinition? First(params MetricDefinition[] metrics) =>
+        MetricDefinition? FirstAvailable(params MetricDefinition[] metrics) =>
             Array.Find(metrics, metric => pairs.Any(pair => pair.Metric == metric));
     }
 
@@ -139,16 +142,16 @@ internal sealed class ChangeTests
         public static Pairs? Of(
             RunKey set, SetSample before, SetSample now, MetricDefinition metric, Criteria criteria, int longer)
         {
-            if (SetEstimate.Of(before, metric) is not { Estimate: { } was } then
+            if (SetEstimate.Of(before, metric) is not { Estimate: { } baselineValue } baselineEstimate
                 || SetEstimate.Of(now, metric) is not { Estimate: { } value } current) return null;
             Criterion criterion = criteria.Get(metric);
             var differences = Differences.Of(
-                now, before, before.CommonSeeds(now), metric, criterion.Margin.InUnit(was.Value));
+                now, before, before.CommonSeeds(now), metric, criterion.Margin.InUnit(baselineValue.Value));
             return differences.Typical is null
                 ? null
-                : new Pairs(set, metric, criterion, was, value, differences, longer)
+                : new Pairs(set, metric, criterion, baselineValue, value, differences, longer)
                 {
-                    Absolute = then.Absolute is { } absolute ? (absolute, current.Absolute!) : null,
+                    Absolute = baselineEstimate.Absolute is { } absolute ? (absolute, current.Absolute!) : null,
                 };
         }
 

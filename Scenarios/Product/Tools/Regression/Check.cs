@@ -94,8 +94,9 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
     /// Of the changed runs with unedited inputs, the one whose trace differs earliest; null if there is none.
     /// </summary>
     public ComparedRun? First => Runs.Where(run => run is { Before: not null, Now: not null, HasOtherInputs: false }
-            && run.HostChange is not { IsCertain: true } && (run.HasParted || run.Recounted.Count > 0))
-        .MinBy(run => run.HasParted ? run.PartedBefore?.Value ?? ulong.MaxValue - 1 : ulong.MaxValue);
+            && run.HostChange is not { IsCertain: true } && (run.HasOtherTrace || run.DifferingMetrics.Count > 0))
+        // Traces that differ only after the last checkpoint come next to last, and runs with equal traces last.
+        .MinBy(run => run.HasOtherTrace ? run.PartedBefore?.Value ?? ulong.MaxValue - 1 : ulong.MaxValue);
 
     /// <summary>
     /// The run to replay with an older build: <see cref="First"/>, or else a changed run with edited inputs, since the

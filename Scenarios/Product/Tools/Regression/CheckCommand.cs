@@ -44,7 +44,7 @@ internal sealed class CheckCommand(
         string path = Baseline.PathOf(run.File);
         ReportPlace.Reserve(run.Out, run.File,
             [CheckFiles.Json, CheckFiles.Xml, CheckFiles.Markdown, ReportPlace.Accepted]);
-        // The baseline is FlowSim's if it can be read, whatever an editor has done to it.
+        // --accept may overwrite any baseline file that can be read, even if somebody has edited it.
         if (options.Accept is not null) NewFile.ValidateInput(path, option: null);
         Baseline baseline = File.Exists(path)
             ? BaselineText.Read(InputFile.Read(path, path, problem => new ScenarioException(problem)))
@@ -54,23 +54,23 @@ internal sealed class CheckCommand(
         CurrentResults current = new(file, run, baseline, output, error, columns);
         int code = current.Make(budget.Token);
         NewSeeds seeds = new(file, run, current.AsBaseline, output, error, columns);
-        int tried = code <= ExitCode.ExpectationMissed && options.NewSeeds > 0
+        int newSeedCode = code <= ExitCode.ExpectationMissed && options.NewSeeds > 0
             ? seeds.Try(options.Date, options.NewSeeds, budget.Token)
             : ExitCode.Ok;
-        bool isCut = ((int[])[code, tried]).Contains(ExitCode.Interrupted);
-        bool isInterrupted = isCut && cancel.IsCancellationRequested;
+        bool hasInternalError = code is ExitCode.Inconsistent || newSeedCode is ExitCode.Inconsistent;
+        bool wasStopped = code is ExitCode.Interrupted || newSeedCode is ExitCode.Interrupted;
+        bool isInterrupted = wasStopped && cancel.IsCancellationRequested;
         if (isInterrupted && code is ExitCode.Interrupted) return ExitCode.Interrupted;
-        if (isCut && !isInterrupted)
+        if (wasStopped && !isInterrupted)
             error.Write("the time limit (--budget) was reached; repeat the command to resume\n");
 
-        Check check = Judged(current.Compared(options.Date, baseline) with
+        Check check = RequireFinishedSeeds(current.Compared(options.Date, baseline) with
         {
             Found = seeds.Found,
             NewRuns = seeds.Runs,
             Unfinished = seeds.Unfinished,
             Failed = [.. current.Failed.Concat(seeds.Failed).Select(RunNote.Of)],
-            Unjudged = code is ExitCode.Inconsistent || tried is ExitCode.Inconsistent
-                ? Incomplete.InternalError
+            Unjudged = hasInternalError ? Incomplete.InternalError
                 : code > ExitCode.ExpectationMissed ? Incomplete.RunsMissing : null,
         });
         string? folder = ResultsFolder.Find(run.Out, run.File);
@@ -78,28 +78,30 @@ internal sealed class CheckCommand(
         {
             // Save the history even when interrupted: runs that halt are slow to simulate, so dropping interrupted
             // checks would undercount halts.
-            if (folder is not null && Saved(() => WithHistory(check, file, current, folder)) is { } problem)
+            if (folder is not null && TrySave(() => WithHistory(check, file, current, folder)) is { } problem)
                 error.Write($"{problem}\n");
             return ExitCode.Interrupted;
         }
 
         LastPassingBuild? lastPassing = folder is null ? null : new LastPassingBuild(Path.Combine(folder, "program"));
-        AcceptedFile? before = folder is null ? null : new AcceptedFile(Path.Combine(folder, ReportPlace.Accepted));
+        AcceptedFile? acceptedFile = folder is null ? null
+            : new AcceptedFile(Path.Combine(folder, ReportPlace.Accepted));
         byte[] text = file.Files.Pack().Root;
-        if (before is not null) check = check with { Edits = before.Edits(Path.GetFileName(run.File), text) };
+        if (acceptedFile is not null)
+            check = check with { Edits = acceptedFile.Edits(Path.GetFileName(run.File), text) };
         if (lastPassing?.Older is { } older && check.RunToReplay is { } first)
-            check = check with { Beginning = BeginningOf(current.Planned(first.Key), first, older, cancel) };
+            check = check with { Beginning = DescribeOnset(current.Planned(first.Key), first, older, cancel) };
         // Update the history even if runs with new seeds did not finish. Skip the update if runs with the file's seeds
         // are missing, as their median would be partial.
-        string? unsaved = folder is null || code > ExitCode.ExpectationMissed ? null
-            : Saved(() => check = WithHistory(check, file, current, folder));
+        string? saveError = folder is null || code > ExitCode.ExpectationMissed ? null
+            : TrySave(() => check = WithHistory(check, file, current, folder));
         foreach (string note in current.CommaNotes.Except(check.IsUnchanged ? [] : current.Notes)
             .Concat(current.ScopeIn(baseline).Notes())) output.Write($"{note}\n");
-        if (!isCut && !check.IsUnchanged)
+        if (!wasStopped && !check.IsUnchanged)
             check = CheckStory.Added(check, options.Accept is null ? current : null, seeds, run, error, budget.Token);
         Print(check, current.Notes);
         if (check.Unjudged is null && options.Accept is { } why)
-            check = Judged(current.Compared(options.Date, Accept(path, current, check, why)) with
+            check = RequireFinishedSeeds(current.Compared(options.Date, Accept(path, current, check, why)) with
             {
                 Found = seeds.Found,
                 NewRuns = seeds.Runs,
@@ -110,24 +112,24 @@ internal sealed class CheckCommand(
             });
         if (options.Accept is not null && check.IsUnchanged && check.Bounds.Any(bound => bound.FailsRun))
             output.Write("note: the expectations that are not met no longer fail this check; they still fail 'run'\n");
-        unsaved = Saved(() =>
+        saveError = TrySave(() =>
         {
             current.Keep(options.Date);
             if (check is not { Unjudged: null, HasChanged: false } || !run.Selection.HasAllScenarios) return;
             lastPassing?.Keep();
-            before?.Keep(text);
-        }) ?? unsaved;
-        if (unsaved is not null && check.IsUnchanged) check = check with { Unjudged = unsaved };
-        else if (unsaved is not null) error.Write($"{unsaved}\n");
+            acceptedFile?.Keep(text);
+        }) ?? saveError;
+        if (saveError is not null && check.IsUnchanged) check = check with { Unjudged = saveError };
+        else if (saveError is not null) error.Write($"{saveError}\n");
         check = CheckFiles.Write(run, check, current.Page!, line => error.Write(line + "\n"));
         if (check.Unjudged is { } unjudged) error.Write(Incomplete.Text(unjudged) + "\n");
-        return code is ExitCode.Inconsistent || tried is ExitCode.Inconsistent ? ExitCode.Inconsistent
+        return hasInternalError ? ExitCode.Inconsistent
             : check.Unjudged is not null ? ExitCode.InputOutputFailure
             : check.IsUnchanged ? ExitCode.Ok
             : ExitCode.ExpectationMissed;
 
         // A check cannot pass with unfinished new seeds, even after --accept.
-        Check Judged(Check candidate) => candidate.IsUnchanged && tried > ExitCode.ExpectationMissed
+        Check RequireFinishedSeeds(Check candidate) => candidate.IsUnchanged && newSeedCode > ExitCode.ExpectationMissed
             ? candidate with { Unjudged = Incomplete.SeedsMissing }
             : candidate;
     }
@@ -145,7 +147,7 @@ internal sealed class CheckCommand(
         return check with
         {
             History = pools,
-            HistoryNotes = [.. history.Notes, .. history.IsNew ? NewHistory(check, folder) : [],
+            HistoryNotes = [.. history.Notes, .. history.IsNew ? AdviseOnNewHistory(check, folder) : [],
                 .. pools.SelectMany(pool => pool.Notes)],
         };
     }
@@ -154,23 +156,23 @@ internal sealed class CheckCommand(
     /// Advice on copying the old history, for a check that starts a new history because the scenario file may have
     /// moved.
     /// </summary>
-    private IEnumerable<string> NewHistory(Check check, string folder)
+    private IEnumerable<string> AdviseOnNewHistory(Check check, string folder)
     {
-        string own = Path.Combine(folder, HistoryFolder.Name);
+        string path = Path.Combine(folder, HistoryFolder.Name);
         (string Folder, string Owner)[] others = [.. ReportPlace.Namesakes(run.Out, run.File)
             .Select(entry => entry with { Folder = Path.Combine(entry.Folder, HistoryFolder.Name) })
             .Where(entry => Directory.Exists(entry.Folder))];
         if (others is [.., var (other, owner)])
-            yield return $"a new history starts in {own}. If {run.File} was moved from {owner}, copy the files of "
+            yield return $"a new history starts in {path}. If {run.File} was moved from {owner}, copy the files of "
                 + $"{other} there to keep that history";
         else if (check.Baseline.Runs.Count > 0 && options.NewSeeds > 0)
-            yield return $"a new history starts in {own}. If {run.File} or the results folder was moved or renamed, "
+            yield return $"a new history starts in {path}. If {run.File} or the results folder was moved or renamed, "
                 + "copy the files of the old history folder there to keep that history";
     }
 
     /// <summary>Saves state for later checks.</summary>
     /// <returns>The error message; null on success.</returns>
-    private string? Saved(Action write)
+    private string? TrySave(Action write)
     {
         try
         {
@@ -183,7 +185,7 @@ internal sealed class CheckCommand(
         }
     }
 
-    private IReadOnlyList<string> BeginningOf(
+    private IReadOnlyList<string> DescribeOnset(
         PlannedRun first, ComparedRun compared, OlderBuild older, CancellationToken cancel)
     {
         if (compared.Before!.IsDigestOld) return [$"{first.Name}: the baseline's build is too old to compare traces"];
@@ -226,31 +228,34 @@ internal sealed class CheckCommand(
         }
 
         bool isSameFile = !notes.Any();
-        TextWriter told = options.Accept is null || check.Found.Count > 0 ? error : output;
-        told.Write($"\n{run.File}: {answer}");
+        TextWriter writer = options.Accept is null || check.Found.Count > 0 ? error : output;
+        writer.Write($"\n{run.File}: {answer}");
         foreach (string line in CheckText.Warnings(check).Concat(CheckText.Changes(check)))
-            told.Write($"  {line}\n");
-        foreach (string edit in check.Edits.Take(MaxEdits)) told.Write($"  {edit}\n");
-        foreach (string note in notes) told.Write($"{note}\n");
+            writer.Write($"  {line}\n");
+        foreach (string edit in check.Edits.Take(MaxEdits)) writer.Write($"  {edit}\n");
+        foreach (string note in notes) writer.Write($"{note}\n");
         if (CheckText.Moved(check) is { } moved)
         {
-            told.Write("\nMetrics that changed by more than their margin:\n");
-            moved.WriteText(told);
+            writer.Write("\nMetrics that changed by more than their margin:\n");
+            moved.WriteText(writer);
         }
 
         foreach (string line in check.Missed.Concat(check.Found).Select(note => note.Line).Concat(check.Turned))
-            told.Write($"{line}\n");
-        foreach (string line in NewSeedText.Terminal(check)) told.Write($"{line}\n");
-        if (check.Story is { } story) told.Write($"\n{string.Join('\n', story.LinesAtWidth(columns))}\n");
+            writer.Write($"{line}\n");
+        foreach (string line in NewSeedText.Terminal(check)) writer.Write($"{line}\n");
+        if (check.Story is { } story) writer.Write($"\n{string.Join('\n', story.LinesAtWidth(columns))}\n");
         if (options.Accept is not null || check is not { Unjudged: null, HasChanged: true }) return;
-        told.Write("\n");
-        foreach (string line in check.Beginning) told.Write($"{line}\n");
-        if (check.Beginning.Count == 0 && CheckText.WhereItBegins(check) is { } command)
-            told.Write((isSameFile && check.First is { HostChange: null }
-                && !check.Runs.Any(comparedRun => comparedRun.IsCauseUnknown)
+        writer.Write("\n");
+        foreach (string line in check.Beginning) writer.Write($"{line}\n");
+        if (check.Beginning.Count == 0 && CheckText.DiffCommandFor(check) is { } command)
+        {
+            bool isBuildTheCause = isSameFile && check.First is { HostChange: null }
+                && !check.Runs.Any(comparedRun => comparedRun.IsCauseUnknown);
+            writer.Write((isBuildTheCause
                 ? "The scenario file is unchanged, so the cause is the FlowSim build; see its release notes.\n"
                 : "") + $"To find the first difference: {command}\n");
-        told.Write($"To accept the change: {CheckText.AcceptCommand(check)}\n");
+        }
+        writer.Write($"To accept the change: {CheckText.AcceptCommand(check)}\n");
     }
 }
 
@@ -262,20 +267,20 @@ internal sealed class AcceptedFile(string path)
     /// <summary>Describes each changed line, ignoring comments; empty if no copy was saved.</summary>
     /// <param name="text">The file's current content.</param>
     public IReadOnlyList<string> Edits(string name, byte[] text) =>
-        File.Exists(path) ? [.. Between(name, Lines(File.ReadAllBytes(path)), Lines(text))] : [];
+        File.Exists(path) ? [.. CompareLines(name, Lines(File.ReadAllBytes(path)), Lines(text))] : [];
 
     /// <summary>A line diff based on the longest common subsequence.</summary>
-    private static IEnumerable<string> Between(
+    private static IEnumerable<string> CompareLines(
         string name, (int Number, string Text)[] old, (int Number, string Text)[] now)
     {
-        Queue<string> gone = [];
-        Queue<(int Number, string Text)> came = [];
+        Queue<string> removed = [];
+        Queue<(int Number, string Text)> added = [];
         int index = 0;
         string[] older = [.. old.Select(line => line.Text)], newer = [.. now.Select(line => line.Text)];
         foreach (string marked in LineDifference.Compare(older, newer))
         {
-            if (marked[0] is '-') gone.Enqueue(marked[2..]);
-            else if (marked[0] is '+') came.Enqueue(now[index++]);
+            if (marked[0] is '-') removed.Enqueue(marked[2..]);
+            else if (marked[0] is '+') added.Enqueue(now[index++]);
             else foreach (string edit in Describe(now[index++].Number)) yield return edit;
         }
 
@@ -283,10 +288,10 @@ internal sealed class AcceptedFile(string path)
 
         IEnumerable<string> Describe(int next)
         {
-            while (came.TryDequeue(out (int Number, string Text) line))
+            while (added.TryDequeue(out (int Number, string Text) line))
                 yield return Invariant($"{name}:{line.Number} is now '{line.Text}'")
-                    + (gone.TryDequeue(out string? before) ? $" (was '{before}')" : "");
-            while (gone.TryDequeue(out string? before))
+                    + (removed.TryDequeue(out string? before) ? $" (was '{before}')" : "");
+            while (removed.TryDequeue(out string? before))
                 yield return Invariant($"{name}:{next}: removed '{before}'");
         }
     }
@@ -306,19 +311,19 @@ internal sealed class LastPassingBuild(string folder)
 {
     private const string Name = Build.Executable;
 
-    private static readonly string Own = Build.Id;
+    private static readonly string RunningBuild = Build.Id;
 
     /// <summary>The saved build, if it differs from the running one; otherwise null.</summary>
     public OlderBuild? Older => (
-        from kept in Kept
-        where !HasName(kept, Own)
+        from kept in SavedCopies
+        where !HasName(kept, RunningBuild)
         from file in (string[])[$"{Name}.dll", Name]
         let program = Path.GetFullPath(Path.Combine(kept, file))
         where File.Exists(program)
         select new OlderBuild(kept, program)).FirstOrDefault();
 
     /// <summary>The folders of complete copies, which are named by their build.</summary>
-    private string[] Kept => !Directory.Exists(folder) ? [] :
+    private string[] SavedCopies => !Directory.Exists(folder) ? [] :
     [
         .. Directory.EnumerateDirectories(folder).Order(StringComparer.Ordinal)
             .Where(kept => Signatures.IsStored(Path.Combine(kept, Name))),
@@ -329,9 +334,9 @@ internal sealed class LastPassingBuild(string folder)
     {
         // Save nothing if FlowSim is used as a library: the host program has different files.
         if (!Build.IsRunning) return;
-        string place = Path.Combine(folder, Own);
+        string place = Path.Combine(folder, RunningBuild);
         if (Directory.Exists(place)) return;
-        string[] before = Kept;
+        string[] before = SavedCopies;
         string copy = NewFile.Beside(place);
         Directory.CreateDirectory(copy);
         try

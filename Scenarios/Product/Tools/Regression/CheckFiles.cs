@@ -28,13 +28,13 @@ internal static class CheckFiles
         page.News = CheckSummary.ValuesOf(check);
         // Write the HTML report first, so that the other files can report its absence.
         if (!page.IsEmpty) folder.Write(check.File, page);
-        check = Checked();
+        check = WithWriteFailure();
         folder.Write(check.File, Json, stream => CheckJson.Write(stream, check));
         folder.Write(check.File, Xml, stream => CheckXml.Write(stream, check));
         folder.Write(check.File, Markdown, stream => stream.Write(Encoding.UTF8.GetBytes(CheckMarkdown.Text(check))));
-        return Checked();
+        return WithWriteFailure();
 
-        Check Checked() =>
+        Check WithWriteFailure() =>
             folder.HasFailed && check.IsUnchanged ? check with { Unjudged = Incomplete.ReportsMissing } : check;
     }
 }
@@ -76,30 +76,30 @@ internal static class CheckMarkdown
     /// <summary>The summary's size limit. GitHub drops one above 1 MiB, and other job steps add to it.</summary>
     public const int MaxBytes = 900_000;
 
-    private const int MostMoved = 100;
+    private const int MaxChangedMetrics = 100;
 
     /// <summary>Formats a check, most important lines first, because long text is truncated.</summary>
     public static string Text(Check check)
     {
         StringBuilder text = new();
-        int bytes = 0, left = 0;
+        int bytes = 0, omitted = 0;
         foreach (string line in Lines(check).Concat(NewSeedText.Markdown(check))
             .Concat(List("Bounds:", CheckText.Bounds(check))).Concat(
             List("Findings, accepted or not:",
                 check.Findings.Select(entry => $"{entry.Scenario}: {CheckText.Line(entry.Finding)}"))))
         {
-            int more = Encoding.UTF8.GetByteCount(line) + 1;
-            if (left > 0 || bytes + more > MaxBytes)
+            int lineBytes = Encoding.UTF8.GetByteCount(line) + 1;
+            if (omitted > 0 || bytes + lineBytes > MaxBytes)
             {
-                left++;
+                omitted++;
                 continue;
             }
 
-            bytes += more;
+            bytes += lineBytes;
             text.Append(line).Append('\n');
         }
 
-        if (left > 0) text.Append(CultureInfo.InvariantCulture, $"\n{left} more lines: see {CheckFiles.Json}.\n");
+        if (omitted > 0) text.Append(CultureInfo.InvariantCulture, $"\n{omitted} more lines: see {CheckFiles.Json}.\n");
         return text.ToString();
     }
 
@@ -117,13 +117,13 @@ internal static class CheckMarkdown
             yield return $"\nWhat happened:\n\n    {string.Join("\n    ", story.LinesAtWidth(null))}";
         if (check.Beginning.Count > 0)
             yield return $"\nFirst difference:\n\n```text\n{string.Join('\n', check.Beginning)}\n```";
-        else if (CheckText.WhereItBegins(check) is { } command)
+        else if (CheckText.DiffCommandFor(check) is { } command)
             yield return $"\nTo find the first difference: {Quote.Markdown(command, MarkdownPlace.Code)}";
         foreach (string line in List("Reversed verdicts:", check.Turned)) yield return line;
         if (check is { Unjudged: null, HasChanged: true })
             yield return "\nTo accept the change: "
                 + Quote.Markdown(CheckText.AcceptCommand(check), MarkdownPlace.Code);
-        if (CheckText.Moved(check, MostMoved) is { } moved)
+        if (CheckText.Moved(check, MaxChangedMetrics) is { } moved)
         {
             yield return "\nMetrics that changed by more than their margin:\n";
             using StringWriter table = new();

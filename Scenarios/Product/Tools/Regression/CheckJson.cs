@@ -186,8 +186,8 @@ internal sealed partial record CheckJson(
     {
         internal static Run Of(ComparedRun run, IReadOnlyDictionary<RunKey, DateOnly> since) => new(
             run.Key.Scenario, run.Key.Set, run.Key.Seed, StateOf(run), run.Now?.Digest, run.Before?.Digest,
-            run.HasParted ? run.PartedBefore?.Value : null,
-            since.TryGetValue(run.Key, out DateOnly date) ? date : null, run.Recounted,
+            run.HasOtherTrace ? run.PartedBefore?.Value : null,
+            since.TryGetValue(run.Key, out DateOnly date) ? date : null, run.DifferingMetrics,
             [.. (run.Now?.Wrong ?? []).Select(RunFailureCode.Sentence)]);
 
         private static string StateOf(ComparedRun run) => run.Before is null ? "new" : run.Now is null ? "gone"

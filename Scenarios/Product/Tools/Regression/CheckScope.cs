@@ -2,7 +2,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>The scenarios of a baseline that a check answers for.</summary>
+/// <summary>Decides which of a baseline's scenarios a check must cover, given <c>--scenario</c> and <c>--tag</c>. A
+/// covered scenario that the check no longer simulates counts as a change.</summary>
 /// <remarks>With <c>--tag</c>, these include the scenarios that were accepted with the tag. If the file alone decided,
 /// an edit could shrink a check unnoticed. Tags are stored as a plan line.</remarks>
 /// <param name="plan">All runs of the file.</param>
@@ -23,7 +24,7 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
     public static string Line(PlannedRun run) => Line(run.Scenario.Tags);
 
     /// <summary>The tags with which a run was accepted; null if they are not stored.</summary>
-    public static string[]? TagsOf(BaselineRun run) => run.Plan.FirstOrDefault(IsTags)?[Mark.Length..].Trim('[', ']')
+    public static string[]? TagsOf(BaselineRun run) => run.Plan.FirstOrDefault(IsTagLine)?[Mark.Length..].Trim('[', ']')
         .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Whether the accepted runs of a scenario or model variant must still be among the checked ones.
@@ -34,14 +35,14 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
         string name = NameInFile(scenario);
         if (Tag is null)
             return ((string[])[scenario, name]).Contains(selection.Scenario);
-        if (Successor(name) is { } now) return selection.IsTagged(now.Scenario) || HadTag(name) is true;
+        if (FindSuccessor(name) is { } now) return selection.IsTagged(now.Scenario) || HadTag(name) is true;
         // Without stored tags, any deleted scenario may have had the tag.
         return HadTag(name) is not false;
     }
 
     /// <summary>The check's tag, if a scenario was accepted with it and is now in the file without it.</summary>
     public string? LostTag(string scenario) => NameInFile(scenario) is var name && HadTag(name) is true
-        && Successor(name) is { } now && !selection.IsTagged(now.Scenario) ? Tag : null;
+        && FindSuccessor(name) is { } now && !selection.IsTagged(now.Scenario) ? Tag : null;
 
     /// <summary>The baseline after <c>--accept</c>. A scenario that lost the tag was not simulated, so it keeps its
     /// runs, for the checks that still select it.</summary>
@@ -49,7 +50,7 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
     {
         Baseline untagged = baseline with
         {
-            Runs = [.. baseline.Runs.Select(run => LostTag(run.Key.Scenario) is { } tag ? Without(run, tag) : run)],
+            Runs = [.. baseline.Runs.Select(run => LostTag(run.Key.Scenario) is { } tag ? WithoutTag(run, tag) : run)],
         };
         return untagged.With(current, scenario => Includes(scenario) && LostTag(scenario) is null, acceptance);
     }
@@ -59,7 +60,7 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
     {
         foreach (IGrouping<string, BaselineRun> runs in accepted.Where(runs => Includes(runs.Key)))
         {
-            if (Successor(runs.Key)?.Scenario is not { } now || !selection.IsTagged(now)) continue;
+            if (FindSuccessor(runs.Key)?.Scenario is not { } now || !selection.IsTagged(now)) continue;
             if (HadTag(runs.Key) is not true && Tag is not null)
                 yield return $"{now.NameInFile}: note: the baseline lacks its tag '{Tag}'; after --accept, losing the "
                     + "tag fails this check";
@@ -71,21 +72,21 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
 
     private static string NameInFile(string scenario) => ScenarioVariants.Parts(scenario).Scenario;
 
-    private static bool IsTags(string line) => line.StartsWith(Mark, StringComparison.Ordinal);
+    private static bool IsTagLine(string line) => line.StartsWith(Mark, StringComparison.Ordinal);
 
     private static string Line(IEnumerable<string> tags) => $"{Mark}[{string.Join(", ", tags)}]";
 
-    private static BaselineRun Without(BaselineRun run, string tag) => run with
+    private static BaselineRun WithoutTag(BaselineRun run, string tag) => run with
     {
         Plan = [.. run.Plan.Select(line =>
-            IsTags(line) ? Line(TagsOf(run)!.Except([tag])) : line)],
+            IsTagLine(line) ? Line(TagsOf(run)!.Except([tag])) : line)],
     };
 
     private bool? HadTag(string name) => accepted[name].Select(TagsOf).FirstOrDefault()?.Contains(Tag);
 
     /// <summary>A run of the file's scenario with this name, or of a new scenario with the same inputs; null if the
     /// scenario was deleted.</summary>
-    private PlannedRun? Successor(string name)
+    private PlannedRun? FindSuccessor(string name)
     {
         if (successors.TryGetValue(name, out PlannedRun? known)) return known;
         return successors[name] = planned[name].FirstOrDefault() ?? planned.Where(runs => !accepted.Contains(runs.Key))

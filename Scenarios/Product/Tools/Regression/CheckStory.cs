@@ -20,8 +20,8 @@ internal static class CheckStory
     {
         var records = RecordStore.In(options.Out, line => error.Write(line + "\n"));
         PlannedRun[] failing = [.. seeds.Planned.Where(run => check.Found.Any(note => note.Run == run.Key))
-            .Concat(Changed(run => run.NewlyWrong.Any())).Where(IsTroubled)];
-        if (failing.Length == 0) failing = [.. Changed(run => run.HasParted).Where(IsTroubled)];
+            .Concat(Changed(run => run.NewFailures.Any())).Where(IsTroubled)];
+        if (failing.Length == 0) failing = [.. Changed(run => run.HasOtherTrace).Where(IsTroubled)];
         if (failing.Length == 0) return check;
         PlannedRun worst = WorstRun.Among(failing, records.Find).Run;
         try

@@ -20,9 +20,10 @@ internal static class CheckSummary
 
     public static PageNews ValuesOf(Check check)
     {
-        (ScenarioName Scenario, string Text)[] wrong = [.. Safety(check).Concat(Wrong(check)).Concat(Windows(check))
-            .Take(MaxSentences)];
-        (ScenarioName Scenario, string Text)[] others = [.. check.Baseline.Runs.Count == 0 ? [] : Otherwise(check)];
+        (ScenarioName Scenario, string Text)[] severe = [.. DescribeSafetyChanges(check)
+            .Concat(DescribeNewFailures(check)).Concat(DescribeWindowChanges(check)).Take(MaxSentences)];
+        (ScenarioName Scenario, string Text)[] others =
+            [.. check.Baseline.Runs.Count == 0 ? [] : DescribeOtherChanges(check)];
         ChangedMetric[] moved = [.. check.Moved.Where(change => change.Difference.Censoring is not CensoringKind.InPart)
             .Where(change => check.Safety.Count == 0 || change.IsPrimary || change.Metric.IsWindowMetric
                 || change.VerdictKind is VerdictKind.Worse)
@@ -35,13 +36,13 @@ internal static class CheckSummary
             [.. check.History.Where(history => history.HasCourse).SelectMany(history => history.Charts())];
         return new PageNews($"Check of {check.Date:yyyy-MM-dd}: {why}{answer}", !check.IsUnchanged)
         {
-            Changes = [.. wrong.Select(change => change.Text).Concat(InFile(check).Take(MaxSentences))
-                .Concat(others.Take(MaxSentences - wrong.Length).Select(change => change.Text))
+            Changes = [.. severe.Select(change => change.Text).Concat(DescribeEdits(check).Take(MaxSentences))
+                .Concat(others.Take(MaxSentences - severe.Length).Select(change => change.Text))
                 .Concat(moved.Skip(MaxPictures).Select(Line)).Take(MaxLines), .. check.Searches,
                 .. check.HistoryNotes.Take(1)],
             Pictures = [.. moved.Take(MaxPictures).Select(change => Picture(check, change))],
             Opens = (check.Safety.FirstOrDefault(change => change.IsRise)?.Run.Origin
-                ?? wrong.Concat(others).FirstOrDefault().Scenario)?.InFile,
+                ?? severe.Concat(others).FirstOrDefault().Scenario)?.InFile,
             Numbers = [.. Numbers(check)],
             Sets = [.. check.Runs.GroupBy(run => $"{run.Key.Scenario}, {run.Key.Set}")
                 .Select(set => (set.Key, set.Count(run => !run.IsUnchanged), set.Count()))],
@@ -59,7 +60,7 @@ internal static class CheckSummary
     {
         int worse = check.Moved.Count(change => change.VerdictKind is VerdictKind.Worse);
         int likely = check.Moved.Count(change => change.IsLikelyLoss);
-        int failed = check.Changed.Count(run => run.NewlyWrong.Any()) + check.Found.Count;
+        int failed = check.Changed.Count(run => run.NewFailures.Any()) + check.Found.Count;
         if (check.Safety is [var lead, ..])
         {
             yield return new KeyNumber(char.ToUpperInvariant(lead.Measure.Noun[0]) + lead.Measure.Noun[1..],
@@ -92,18 +93,18 @@ internal static class CheckSummary
     /// <summary>
     /// The changes in halts, incorrect seals and divergence, except the first, which is in the headline.
     /// </summary>
-    private static IEnumerable<(ScenarioName Scenario, string Text)> Safety(Check check) => check.Safety
+    private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeSafetyChanges(Check check) => check.Safety
         .DistinctBy(change => (change.Measure, change.IsRise)).Union(check.Safety).Skip(1)
         .Select(change => (change.Run.Origin, $"{change.Run.Scenario}, set {change.Run.Set}: {change.Text}"));
 
-    private static IEnumerable<(ScenarioName Scenario, string Text)> Windows(Check check) => check.Changed
+    private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeWindowChanges(Check check) => check.Changed
         .Select(run => (Scenario: run.Key.Origin, Text: CountedWindow.Change(run)))
         .Where(entry => entry.Text is not null)
         .Distinct().Select(entry => (entry.Scenario, $"{entry.Scenario}: {entry.Text}"));
 
     /// <summary>Failures that the baseline does not accept; chain failures before missed expectations.</summary>
-    private static IEnumerable<(ScenarioName Scenario, string Text)> Wrong(Check check) => check.Changed
-        .SelectMany(run => run.NewlyWrong, (run, word) => (Run: run, Word: word))
+    private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeNewFailures(Check check) => check.Changed
+        .SelectMany(run => run.NewFailures, (run, word) => (Run: run, Word: word))
         .GroupBy(entry => (Scenario: entry.Run.Key.Origin, entry.Word), entry => entry.Run)
         .OrderBy(runs => RunFailureCode.IsMissed(runs.Key.Word))
         .Select(runs => (runs.Key.Scenario, $"{NameOf([.. runs])}: "
@@ -114,8 +115,8 @@ internal static class CheckSummary
     /// A line per scenario on its changes other than new failures, then a line on where a trace first differs from the
     /// older build's.
     /// </summary>
-    private static IEnumerable<(ScenarioName Scenario, string Text)> Otherwise(Check check) => check.Changed
-        .Where(run => run.HasParted || !run.NewlyWrong.Any())
+    private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeOtherChanges(Check check) => check.Changed
+        .Where(run => run.HasOtherTrace || !run.NewFailures.Any())
         .GroupBy(run => run.Key.Origin).Select(changed =>
         {
             HashSet<RunKey> sets = [.. changed.Select(run => run.Key with { Seed = 0 })];
@@ -125,7 +126,7 @@ internal static class CheckSummary
         .Concat(check.Beginning.Take(1).Select(line => (check.RunToReplay!.Key.Origin, line)));
 
     /// <summary>Edits to the scenario file: the changed lines if known, or else the plan differences.</summary>
-    private static IEnumerable<string> InFile(Check check) => !check.HasChanged ? []
+    private static IEnumerable<string> DescribeEdits(Check check) => !check.HasChanged ? []
         : check.Edits.Count > 0 ? check.Edits
         : check.Changed.Where(run => run is { HasOtherInputs: true, Before: not null, Now: not null })
             .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct();
@@ -146,11 +147,11 @@ internal static class CheckSummary
             + $"({scenario}set {moved.Set})", moved.Metric, ValuesOf(run => run.Before!), ValuesOf(run => run.Now!))
         { Censoring = (moved.Before.Censoring, moved.Now.Censoring) };
 
-        double[] ValuesOf(Func<ComparedRun, BaselineRun> night) =>
+        double[] ValuesOf(Func<ComparedRun, BaselineRun> side) =>
         [
             .. from run in runs
-               where night(run).Figures.ContainsKey(moved.Metric.Name)
-               select night(run).Figures[moved.Metric.Name].Value,
+               where side(run).Figures.ContainsKey(moved.Metric.Name)
+               select side(run).Figures[moved.Metric.Name].Value,
         ];
     }
 

@@ -11,12 +11,12 @@ namespace FlowSim.Scenarios.Regression;
 /// <summary>Formats the result of a check as text.</summary>
 internal static class CheckText
 {
-    private const int MostMoved = 12;
+    private const int MaxChangedMetrics = 12;
 
     private const int MaxLeading = 3;
 
     /// <summary>The verdict in one sentence.</summary>
-    public static string Answer(Check check) => HaltSummary.Opening(check) + OfBaseline(check)
+    public static string Answer(Check check) => HaltSummary.Opening(check) + CompareWithBaseline(check)
         + string.Concat(Unexpected(check.Runs).Concat(Violated(check.Bounds)).Select(line => $"; {line}"))
         + NewSeedText.Clause(check);
 
@@ -31,30 +31,31 @@ internal static class CheckText
 
     /// <summary>A line on the symptoms of some runs that miss an expectation; none without any.</summary>
     internal static string[] Unexpected(IReadOnlyList<ComparedRun> runs) =>
-        Symptoms.Shared(runs.SelectMany(run => run.Now?.Unexpected ?? []), runs.Count) is [_, ..] all
-            ? [$"the check fails on unexpected symptoms, accepted or not: {SymptomText.Clauses(all)}"]
+        Symptoms.Shared(runs.SelectMany(run => run.Now?.Unexpected ?? []), runs.Count) is [_, ..] symptoms
+            ? [$"the check fails on unexpected symptoms, accepted or not: {SymptomText.Clauses(symptoms)}"]
             : [];
 
     /// <summary>The most severe warnings about the current runs, and the number of further ones in check.md.</summary>
     internal static IEnumerable<string> Warnings(Check check)
     {
         const int Most = 3;
-        string[] all = [.. check.Findings.Where(entry => entry.Finding.Severity is not FindingSeverity.Note)
+        string[] warnings = [.. check.Findings.Where(entry => entry.Finding.Severity is not FindingSeverity.Note)
             .OrderBy(entry => entry.Finding.Severity)
             .Select(entry => $"Warning in {entry.Scenario}: {Line(entry.Finding)}")];
-        return all.Length <= Most ? all : [.. all.Take(Most), Invariant($"check.md has {all.Length - Most} more.")];
+        return warnings.Length <= Most ? warnings
+            : [.. warnings.Take(Most), Invariant($"check.md has {warnings.Length - Most} more.")];
     }
 
     internal static string Line(ResultFinding finding) => $"{finding.Message} [{finding.Code}]";
 
-    private static string OfBaseline(Check check)
+    private static string CompareWithBaseline(Check check)
     {
         string baseline = Path.GetFileName(Baseline.PathOf(check.File));
         if (check is { Unjudged: not null, Runs.Count: 0 }) return $"no run was compared with {baseline}";
         if (!check.HasChanged && check.Found.Count == 0)
             return (check.Unjudged is null ? "unchanged: " : "so far ")
                 + $"{Runs(check.Runs.Count, "")} {(check.Runs.Count == 1 ? "matches" : "match")} {baseline}"
-                + Known(check) + string.Concat(
+                + DescribeAcceptedFailures(check) + string.Concat(
                     check.Rejudged.Select(line => $"; this build evaluates the same runs differently: {line}"));
         if (check.Baseline.Runs.Count == 0)
             return Invariant($"there is no {baseline} yet: {Runs(check.Runs.Count)} new");
@@ -66,11 +67,12 @@ internal static class CheckText
             check.Found.Count == 0 ? "" : Invariant($"{Runs(check.Found.Count, "")} with new seeds failed"),
         ];
         return (check.Safety.Count == 0 ? "" : $"{Lead(check, MaxLeading)}; ")
-            + string.Join(", and ", parts.Where(part => part.Length > 0)) + Dropped(check) + Meaning(check);
+            + string.Join(", and ", parts.Where(part => part.Length > 0)) + DescribeDroppedScenarios(check)
+            + DescribeChange(check);
     }
 
     /// <summary>The verdict's clause on accepted scenarios that the check no longer covers; empty for none.</summary>
-    private static string Dropped(Check check) => string.Concat(
+    private static string DescribeDroppedScenarios(Check check) => string.Concat(
         from same in check.Runs.GroupBy(run => run.Key.Origin.InFile)
             .Where(scenario => check.Unjudged is null && scenario.All(run => run.Now is null))
             .GroupBy(scenario => scenario.First().LostTag, scenario => scenario.Key)
@@ -88,42 +90,42 @@ internal static class CheckText
     {
         bool isOneSet = check.Runs.DistinctBy(run => run.Key with { Seed = 0 }).Count() == 1;
         bool isOneScenario = check.Runs.DistinctBy(run => run.Key.Scenario).Count() == 1;
-        SafetyChange[] told = [.. check.Safety.DistinctBy(change => (change.Measure, change.IsRise)).Take(max)];
+        SafetyChange[] named = [.. check.Safety.DistinctBy(change => (change.Measure, change.IsRise)).Take(max)];
         string[] clauses =
         [
-            .. Counted(check.Changed.SelectMany(run => run.NewlyWrong).Where(IsMostSevere))
-                .Select(wrong => Wrong(wrong.Word, wrong.Count)),
-            .. told.Select(
+            .. CountCodes(check.Changed.SelectMany(run => run.NewFailures).Where(IsMostSevere))
+                .Select(failure => Wrong(failure.Code, failure.Count)),
+            .. named.Select(
                 change => change.What + (isOneSet ? "" : " in " + (isOneScenario ? "" : $"{change.Run.Scenario}, ")
                 + $"set {change.Run.Set}") + change.Verdict),
-            .. check.Safety.Count - told.Length is > 0 and var more
+            .. check.Safety.Count - named.Length is > 0 and var more
                 ? [Invariant($"{more} more {(more == 1 ? "change" : "changes")} in halts or divergence")]
                 : (string[])[],
             .. check.Changed.Any(run => CountedWindow.Change(run) is not null
-                && told.Any(change => change.Run with { Seed = 0 } == run.Key with { Seed = 0 }))
+                && named.Any(change => change.Run with { Seed = 0 } == run.Key with { Seed = 0 }))
                 ? ["the divergence window changed too"]
                 : (string[])[],
         ];
         return string.Join("; ", clauses);
     }
 
-    private static bool IsMostSevere(string word) => word is RunFailureCode.Broken or RunFailureCode.Forked;
+    private static bool IsMostSevere(string code) => code is RunFailureCode.Broken or RunFailureCode.Forked;
 
     /// <summary>The verdict's clause on what changed: new failures, or else metrics.</summary>
-    private static string Meaning(Check check)
+    private static string DescribeChange(Check check)
     {
         ComparedRun[] changed = [.. check.Changed.Where(run => run is { Before: not null, Now: not null })];
         if (changed.Length == 0) return "";
         bool hasLead = check.Safety.Count > 0;
         // Failures come first: a halted chain leaves few metrics to compare.
-        if (changed.SelectMany(run => run.NewlyWrong)
-            .FirstOrDefault(word => !hasLead || !IsMostSevere(word)) is { } wrong)
-            return $"; {Wrong(wrong, changed.Count(run => run.NewlyWrong.Contains(wrong)))}";
+        if (changed.SelectMany(run => run.NewFailures)
+            .FirstOrDefault(code => !hasLead || !IsMostSevere(code)) is { } failure)
+            return $"; {Wrong(failure, changed.Count(run => run.NewFailures.Contains(failure)))}";
         // If the headline already names a safety change, add only the other metrics that are significantly worse.
         if (hasLead)
-            return Named(
+            return NameByVerdict(
                 check.Moved.Except(check.Safety.Select(change => change.Test).OfType<ChangedMetric>()).Where(IsWorse));
-        int lost = changed.SelectMany(run => run.Recounted.Where(metric => !run.Now!.Figures.ContainsKey(metric)))
+        int lost = changed.SelectMany(run => run.DifferingMetrics.Where(name => !run.Now!.Figures.ContainsKey(name)))
             .Distinct().Count();
         if (lost > 0) return Invariant($"; no longer measured: {lost} {(lost == 1 ? "metric" : "metrics")}");
         if (check is { Moved.Count: 0, HasScreenedChanges: true })
@@ -134,16 +136,17 @@ internal static class CheckText
             .Select(sets =>
                 sets.MaxBy(change => (IsWorse(change), change.IsLikelyLoss, IsOpenPrimary(change), !IsOpen(change)))!)];
         // Improved metrics must not hide a likely loss or a primary metric without a verdict.
-        string open = Named(mostSevere.Where(IsOpenPrimary));
-        string worse = Named(mostSevere.Where(IsWorse))
+        string open = NameByVerdict(mostSevere.Where(IsOpenPrimary));
+        string worse = NameByVerdict(mostSevere.Where(IsWorse))
             + LikelyLosses(
-                check.Moved.Where(change => mostSevere.Any(its => its.IsLikelyLoss && its.Metric == change.Metric)));
+                check.Moved.Where(change =>
+                    mostSevere.Any(gravest => gravest.IsLikelyLoss && gravest.Metric == change.Metric)));
         if (worse.Length > 0) return worse + open;
         if (check.Moved.All(change => change.VerdictKind is VerdictKind.Undecided))
             return "; the metric changes are inconclusive, add seeds to the file and its baseline";
         IEnumerable<string> others = ((VerdictKind[])[VerdictKind.Better, VerdictKind.Differs])
-            .Select(verdict => Named(mostSevere.Where(change => change.VerdictKind == verdict)));
-        return others.Prepend(open).FirstOrDefault(clause => clause.Length > 0) ?? Named(mostSevere);
+            .Select(verdict => NameByVerdict(mostSevere.Where(change => change.VerdictKind == verdict)));
+        return others.Prepend(open).FirstOrDefault(clause => clause.Length > 0) ?? NameByVerdict(mostSevere);
 
         static bool IsWorse(ChangedMetric change) => change.VerdictKind is VerdictKind.Worse;
 
@@ -154,7 +157,7 @@ internal static class CheckText
     }
 
     /// <summary>A clause per verdict that names its first metrics; empty for none.</summary>
-    private static string Named(IEnumerable<ChangedMetric> moved) => string.Concat(
+    private static string NameByVerdict(IEnumerable<ChangedMetric> moved) => string.Concat(
         from alike in moved.GroupBy(change => change.Verdict, change => change.Metric.DisplayName)
         let metrics = alike.Distinct().ToArray()
         select $"; {alike.Key}: {string.Join(", ", metrics.Take(MaxLeading))}"
@@ -184,12 +187,13 @@ internal static class CheckText
                 .Select(line => $"{set.Scenario}, set {set.Set}: {line}"));
 
     /// <summary>Lists the failures that the baseline accepts, as a reminder.</summary>
-    private static string Known(Check check) => string.Concat(
-        Counted(check.Runs.Where(run => run.Now?.Unexpected is []).SelectMany(run => run.Now!.Wrong))
-            .Select(wrong => Invariant($"; accepted earlier: {RunFailureCode.Text(wrong.Word)} in {wrong.Count}")));
+    private static string DescribeAcceptedFailures(Check check) => string.Concat(
+        CountCodes(check.Runs.Where(run => run.Now?.Unexpected is []).SelectMany(run => run.Now!.Wrong))
+            .Select(failure =>
+                Invariant($"; accepted earlier: {RunFailureCode.Text(failure.Code)} in {failure.Count}")));
 
     /// <summary>The table of metrics that changed by more than their margins; null if none did.</summary>
-    public static SummaryTable? Moved(Check check, int max = MostMoved)
+    public static SummaryTable? Moved(Check check, int max = MaxChangedMetrics)
     {
         if (check.Moved.Count == 0) return null;
         string[][] primary = Rows(isPrimary: true), rows = [.. primary, .. Rows(isPrimary: false)];
@@ -239,7 +243,7 @@ internal static class CheckText
     /// <summary>
     /// The command that finds the first difference from an older build; null if no run with unedited inputs changed.
     /// </summary>
-    public static string? WhereItBegins(Check check) => check.First is not { Key: var run } ? null
+    public static string? DiffCommandFor(Check check) => check.First is not { Key: var run } ? null
         : Invariant($"{CommandHint.Executable} diff {Quote.Argument(check.File)} ")
             + Invariant($"--scenario {Quote.Argument(run.Scenario)} ")
             + Invariant($"--set {Quote.Argument(run.Set)} --seed {run.Seed} --older OLDER_BUILD");
@@ -256,67 +260,68 @@ internal static class CheckText
             if (set.Select(CountedWindow.Change).OfType<string>().FirstOrDefault() is { } window) yield return window;
         }
 
-        int all = set.Count;
+        int total = set.Count;
         ComparedRun[] changed = [.. set.Where(run => !run.IsUnchanged)];
-        ComparedRun[] parted = [.. changed.Where(run => run.HasParted)];
-        if (parted.Length > 0)
+        ComparedRun[] withOtherTrace = [.. changed.Where(run => run.HasOtherTrace)];
+        if (withOtherTrace.Length > 0)
         {
-            DateOnly[] since = [.. parted.Where(run => check.Since.ContainsKey(run.Key))
+            DateOnly[] since = [.. withOtherTrace.Where(run => check.Since.ContainsKey(run.Key))
                 .Select(run => check.Since[run.Key]).Where(date => date < check.Date)];
-            string first = parted.Min(run => run.PartedBefore?.Value) is { } view
+            string first = withOtherTrace.Min(run => run.PartedBefore?.Value) is { } view
                 ? Invariant($", first before view {view}")
                 : "";
-            yield return Invariant($"traces differ in {parted.Length} of {Runs(all, "")}{first}")
+            yield return Invariant($"traces differ in {withOtherTrace.Length} of {Runs(total, "")}{first}")
                 + (since.Length > 0 ? Invariant($", since {since.Min():yyyy-MM-dd}") : "");
         }
 
-        ComparedRun[] recounted = [.. changed.Where(run => !run.HasParted && run.Recounted.Count > 0)];
-        if (recounted.Length > 0)
+        ComparedRun[] withOtherMetrics =
+            [.. changed.Where(run => !run.HasOtherTrace && run.DifferingMetrics.Count > 0)];
+        if (withOtherMetrics.Length > 0)
         {
-            string[] metrics = [.. recounted.SelectMany(run => run.Recounted).Distinct()];
+            string[] metrics = [.. withOtherMetrics.SelectMany(run => run.DifferingMetrics).Distinct()];
             const int Shown = 8;
-            yield return Invariant($"metrics differ in {recounted.Length} of {Runs(all, "")} ")
-                + (recounted.Any(run => run.Before!.IsDigestOld)
+            yield return Invariant($"metrics differ in {withOtherMetrics.Length} of {Runs(total, "")} ")
+                + (withOtherMetrics.Any(run => run.Before!.IsDigestOld)
                     ? "(the baseline's digests are too old to compare traces): "
                     : "with identical traces: ")
                 + string.Join(", ", metrics.Take(Shown))
                 + (metrics.Length > Shown ? Invariant($" and {metrics.Length - Shown} more") : "");
         }
 
-        if (changed.FirstOrDefault(run => run.HasOtherInputs) is { } requested)
-            yield return PlanChange(requested.Before!.Plan,
-                StoredPlanText.Comparable(requested.Now!, requested.Before));
+        if (changed.FirstOrDefault(run => run.HasOtherInputs) is { } edited)
+            yield return PlanChange(edited.Before!.Plan,
+                StoredPlanText.Comparable(edited.Now!, edited.Before));
         foreach (HostChange rules in changed.Select(run => run.HostChange).OfType<HostChange>().Distinct())
             yield return rules.Text;
         if (changed.Any(run => run.IsCauseUnknown))
             yield return "the baseline is from an earlier release, which expanded 'upgrade-study' differently; whether "
                 + "the study was also edited is unknown";
-        if (parted.Any(run => OldPlanning.HadOtherDefaults(run.Before!.Release)))
+        if (withOtherTrace.Any(run => OldPlanning.HadOtherDefaults(run.Before!.Release)))
             yield return "some defaults have changed since the baseline's release; the changelog lists them";
-        foreach ((string word, int count) in Counted(changed.SelectMany(run => run.NewlyWrong)))
-            yield return Wrong(word, count) + (changed.All(run => run.Before is null) ? "" : ", not in the baseline");
-        foreach ((string word, int count) in Counted(changed.SelectMany(run => run.NoLongerWrong)))
-            yield return Invariant($"resolved in {Runs(count, "")}: {RunFailureCode.Text(word)}");
+        foreach ((string code, int count) in CountCodes(changed.SelectMany(run => run.NewFailures)))
+            yield return Wrong(code, count) + (changed.All(run => run.Before is null) ? "" : ", not in the baseline");
+        foreach ((string code, int count) in CountCodes(changed.SelectMany(run => run.ResolvedFailures)))
+            yield return Invariant($"resolved in {Runs(count, "")}: {RunFailureCode.Text(code)}");
         // Without a baseline every run is new, so do not repeat that for each set.
         if (check.Baseline.Runs.Count > 0 && changed.Count(run => run.Before is null) is > 0 and { } added)
             yield return Invariant($"{Runs(added)} new");
-        if (changed.Where(run => run.Now is null).ToArray() is [var dropped, ..] gone)
-            yield return $"{Runs(gone.Length)} no longer "
+        if (changed.Where(run => run.Now is null).ToArray() is [var dropped, ..] removed)
+            yield return $"{Runs(removed.Length)} no longer "
                 + (dropped.LostTag is { } tag ? $"checked: the scenario lost the tag '{tag}'" : "in the file");
     }
 
     /// <summary>Describes an edit of the scenario file by comparing the stored plans.</summary>
     internal static string PlanChange(IReadOnlyList<string> before, IReadOnlyList<string> now)
     {
-        string[] gone = [.. Words(before).Except(Words(now))];
-        string[] came = [.. Words(now).Except(Words(before))];
-        return (came.Length, gone.Length) switch
+        string[] removed = [.. Words(before).Except(Words(now))];
+        string[] addedWords = [.. Words(now).Except(Words(before))];
+        return (addedWords.Length, removed.Length) switch
         {
             (0, 0) when !before.Any(IsHash) => "their inputs changed, in the file or in this release of FlowSim",
             (0, 0) => "their inputs in the file changed",
-            (0, _) => $"removed from the file: {string.Join(", ", gone)}",
-            (_, 0) => $"added to the file: {string.Join(", ", came)}",
-            _ => $"the file has {string.Join(", ", came)} instead of {string.Join(", ", gone)}",
+            (0, _) => $"removed from the file: {string.Join(", ", removed)}",
+            (_, 0) => $"added to the file: {string.Join(", ", addedWords)}",
+            _ => $"the file has {string.Join(", ", addedWords)} instead of {string.Join(", ", removed)}",
         };
 
         // Compare flags one by one. Skip calibration notes, which come from the profile and not from the file.
@@ -331,11 +336,11 @@ internal static class CheckText
     }
 
     /// <summary>A failure and the number of runs that have it.</summary>
-    internal static string Wrong(string word, int runs) =>
-        Invariant($"{RunFailureCode.Text(word)} in {Runs(runs, "")}");
+    internal static string Wrong(string code, int runs) =>
+        Invariant($"{RunFailureCode.Text(code)} in {Runs(runs, "")}");
 
-    private static IEnumerable<(string Word, int Count)> Counted(IEnumerable<string> words) =>
-        words.CountBy(word => word).Select(word => (word.Key, word.Value));
+    private static IEnumerable<(string Code, int Count)> CountCodes(IEnumerable<string> codes) =>
+        codes.CountBy(code => code).Select(code => (code.Key, code.Value));
 
     private static string[] RowOf(ChangedMetric moved)
     {

@@ -8,10 +8,10 @@ namespace FlowSim.Scenarios.Regression;
 /// <summary>One run, compared with the baseline.</summary>
 /// <param name="Before">The accepted result; null for a new run.</param>
 /// <param name="Now">The current result; null for a run that is no longer in the file, or lost the check's tag.</param>
-/// <param name="Recounted">Metrics whose values differ.</param>
+/// <param name="DifferingMetrics">Metrics whose values differ.</param>
 /// <param name="HasOtherInputs">Whether the run's inputs (parameters or scenario) were edited.</param>
 internal sealed record ComparedRun(
-    BaselineRun? Before, BaselineRun? Now, IReadOnlyList<string> Recounted, bool HasOtherInputs)
+    BaselineRun? Before, BaselineRun? Now, IReadOnlyList<string> DifferingMetrics, bool HasOtherInputs)
 {
     /// <summary>
     /// True if it is unknown whether an edit of the scenario file or a new FlowSim release changed the run. Releases
@@ -29,20 +29,20 @@ internal sealed record ComparedRun(
     public RunKey Key => (Now ?? Before)!.Key;
 
     /// <summary>Whether the trace digest differs from the baseline's.</summary>
-    public bool HasParted => Before is { IsDigestOld: false } && Now is not null && Before.Digest != Now.Digest;
+    public bool HasOtherTrace => Before is { IsDigestOld: false } && Now is not null && Before.Digest != Now.Digest;
 
     /// <summary>Failures of this run that the baseline does not have.</summary>
-    public IEnumerable<string> NewlyWrong => (Now?.Wrong ?? []).Where(word => Before?.Is(word) != true);
+    public IEnumerable<string> NewFailures => (Now?.Wrong ?? []).Where(word => Before?.Is(word) != true);
 
     /// <summary>Failures in the baseline that no longer occur.</summary>
-    public IEnumerable<string> NoLongerWrong =>
+    public IEnumerable<string> ResolvedFailures =>
         Before is null || Now is null ? [] : Before.Wrong.Where(word => !Now.Is(word));
 
     /// <summary>Whether the run's failures differ from the accepted ones.</summary>
-    public bool IsOtherwiseWrong => NewlyWrong.Concat(NoLongerWrong).Any();
+    public bool HasOtherFailures => NewFailures.Concat(ResolvedFailures).Any();
 
     public bool IsUnchanged => Before is not null && Now is not null
-        && !HasParted && !IsOtherwiseWrong && Recounted.Count == 0;
+        && !HasOtherTrace && !HasOtherFailures && DifferingMetrics.Count == 0;
 
     /// <summary>The first checkpoint at which the traces differ; null if they agree at all checkpoints.</summary>
     public View? PartedBefore => Before!.Checkpoints.Zip(Now!.Checkpoints)
@@ -55,28 +55,29 @@ internal sealed record ComparedRun(
     /// </remarks>
     /// <param name="current">The current results.</param>
     /// <param name="requested">The keys of all planned runs, including those without a result.</param>
-    /// <param name="isMeant">Whether a scenario is selected. Runs of other scenarios do not count as removed.</param>
+    /// <param name="isSelected">Whether a scenario is selected. Runs of other scenarios do not count as
+    /// removed.</param>
     public static IReadOnlyList<ComparedRun> Pair(
-        Baseline baseline, Baseline current, IReadOnlySet<RunKey> requested, Predicate<string> isMeant)
+        Baseline baseline, Baseline current, IReadOnlySet<RunKey> requested, Predicate<string> isSelected)
     {
         Dictionary<RunKey, BaselineRun> byKey = baseline.Runs.ToDictionary(run => run.Key);
-        List<BaselineRun> gone =
-            [.. baseline.Runs.Where(run => isMeant(run.Key.Scenario) && !requested.Contains(run.Key))];
-        HashSet<string> known = [.. baseline.Metrics];
+        List<BaselineRun> removed =
+            [.. baseline.Runs.Where(run => isSelected(run.Key.Scenario) && !requested.Contains(run.Key))];
+        HashSet<string> baselineMetrics = [.. baseline.Metrics];
         bool isSameFile = baseline.Files == current.Files;
         List<ComparedRun> compared = [];
         foreach (BaselineRun now in current.Runs)
         {
             if (!byKey.TryGetValue(now.Key, out BaselineRun? before))
             {
-                before = gone.Find(run => run.Key.Seed == now.Key.Seed && run.HasInputsOf(now))
-                    ?? gone.Find(run => run.Key.Seed == now.Key.Seed && run.Digest == now.Digest)
-                    ?? gone.Find(run => run.Key.Seed == now.Key.Seed && now.BelongsToStudy
+                before = removed.Find(run => run.Key.Seed == now.Key.Seed && run.HasInputsOf(now))
+                    ?? removed.Find(run => run.Key.Seed == now.Key.Seed && run.Digest == now.Digest)
+                    ?? removed.Find(run => run.Key.Seed == now.Key.Seed && now.BelongsToStudy
                         && IsSameArm(run.Key, now.Key));
-                if (before is not null) gone.Remove(before);
+                if (before is not null) removed.Remove(before);
             }
 
-            string[] differing = before is null ? [] : Differing(before, now, known);
+            string[] differing = before is null ? [] : FindDifferingMetrics(before, now, baselineMetrics);
             // A changed expected downtime may mean an edit even if this run's inputs are the same: that metric also
             // depends on the probabilities and runs of the scenario's conditions.
             bool mayBeEdited = before is not null && !isSameFile
@@ -90,7 +91,7 @@ internal sealed record ComparedRun(
             });
         }
 
-        return [.. compared, .. gone.Select(run => new ComparedRun(run, null, [], HasOtherInputs: false))];
+        return [.. compared, .. removed.Select(run => new ComparedRun(run, null, [], HasOtherInputs: false))];
     }
 
     /// <summary>
@@ -101,9 +102,10 @@ internal sealed record ComparedRun(
         && ScenarioGrid.StoredStrategy(key.Set) is { } strategy
         && strategy == ScenarioGrid.StoredStrategy(other.Set);
 
-    private static string[] Differing(BaselineRun before, BaselineRun now, HashSet<string> known) =>
+    private static string[] FindDifferingMetrics(BaselineRun before, BaselineRun now,
+        HashSet<string> baselineMetrics) =>
     [
-        .. before.Figures.Keys.Union(now.Figures.Keys.Where(known.Contains))
+        .. before.Figures.Keys.Union(now.Figures.Keys.Where(baselineMetrics.Contains))
             .Where(metric => before.Figures.TryGetValue(metric, out CensoredValue was)
                 != now.Figures.TryGetValue(metric, out CensoredValue value) || was != value)
             // Naming a period, or no longer naming it, changes no run.

@@ -23,16 +23,16 @@ namespace FlowSim.Scenarios.Regression;
 internal sealed class CurrentResults(
     ScenarioFile file, RunOptions run, Baseline baseline, TextWriter output, TextWriter error, int? columns)
 {
-    private readonly Dictionary<RunKey, BaselineRun> made = [];
+    private readonly Dictionary<RunKey, BaselineRun> results = [];
     private readonly List<RunNote> missed = [];
     private readonly List<CheckedBound> bounds = [];
-    private readonly List<(string Scenario, string Key, string Line)> turned = [];
+    private readonly List<(string Scenario, string Key, string Line)> reversals = [];
     private readonly List<string> searches = [];
-    private readonly Dictionary<string, string> written = [];
-    private readonly string files = HashOf(file.Files.Pack());
+    private readonly Dictionary<string, string> yamlHashes = [];
+    private readonly string filesHash = HashOf(file.Files.Pack());
     private IReadOnlyList<PlannedRun> plan = [];
     private IReadOnlyList<PlannedRun> requested = [];
-    private CheckSnapshots? dates;
+    private CheckSnapshots? snapshots;
 
     /// <summary>The HTML report; null before <see cref="Make"/>.</summary>
     public PageReport? Page { get; private set; }
@@ -46,14 +46,14 @@ internal sealed class CurrentResults(
     public IReadOnlyList<PlannedRun> Chosen { get; private set; } = [];
 
     /// <summary>The current results in baseline form.</summary>
-    public Baseline AsBaseline => new([], files, [.. turned.Select(entry => entry.Key)],
-        [.. requested.Where(planned => made.ContainsKey(planned.Key)).Select(planned => made[planned.Key])],
+    public Baseline AsBaseline => new([], filesHash, [.. reversals.Select(entry => entry.Key)],
+        [.. requested.Where(planned => results.ContainsKey(planned.Key)).Select(planned => results[planned.Key])],
         [.. MetricCatalogue.WithPeriods.Select(metric => metric.Name)
             .Where(metric => !Baseline.IsOnRequest(metric)
-                || made.Values.Any(run => run.Figures.ContainsKey(metric)))]);
+                || results.Values.Any(run => run.Figures.ContainsKey(metric)))]);
 
     /// <summary>Notes on likely mistakes in the file, if it changed since the last acceptance.</summary>
-    public IEnumerable<string> Notes => files == baseline.Files ? [] :
+    public IEnumerable<string> Notes => filesHash == baseline.Files ? [] :
         from scenario in requested.Where(planned => planned.Scenario.Variant is null)
             .GroupBy(planned => planned.Scenario)
         from note in PlanNotes.Describe(scenario)
@@ -68,7 +68,7 @@ internal sealed class CurrentResults(
         from note in scenario.CommaNotes
         select $"{scenario.Name}: note: {note}";
 
-    /// <summary>The scenarios of a baseline that this check answers for.</summary>
+    /// <summary>The scenarios of a baseline that this check must cover.</summary>
     public CheckScope ScopeIn(Baseline accepted) => new(run.Selection, plan, accepted);
 
     public PlannedRun Planned(RunKey key) => requested.First(planned => planned.Key == key);
@@ -88,22 +88,22 @@ internal sealed class CurrentResults(
         plan = batch.Plan;
         Chosen = run.Selection.Filter(plan);
         requested = [.. Chosen, .. ScenarioVariants.FindAll(Chosen, plan)];
-        foreach (ScenarioRuns on in batch.Simulate(Chosen, cancel))
+        foreach (ScenarioRuns simulated in batch.Simulate(Chosen, cancel))
         {
-            dates = new CheckSnapshots(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
-            ILookup<RunKey, Expectation> unmet = JudgeBounds(on);
-            foreach (ScenarioRuns runs in on.Variants.Prepend(on)) Take(runs.OnlyRequested, unmet);
-            foreach (ScenarioRuns challenge in on.SelectVariants(
-                [.. on.Scenario.Challenge.Except(on.Scenario.Conditions)]))
+            snapshots = new CheckSnapshots(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
+            ILookup<RunKey, Expectation> unmet = JudgeBounds(simulated);
+            foreach (ScenarioRuns runs in simulated.Variants.Prepend(simulated)) AddResults(runs.OnlyRequested, unmet);
+            foreach (ScenarioRuns challenge in simulated.SelectVariants(
+                [.. simulated.Scenario.Challenge.Except(simulated.Scenario.Conditions)]))
                 KeepAcceptedMisses(challenge.Scenario);
-            if (on.Scenario.Challenge.Count > 0 && on.Completed.Count > 0)
+            if (simulated.Scenario.Challenge.Count > 0 && simulated.Completed.Count > 0)
             {
-                string name = on.Scenario.Name;
-                turned.AddRange(on.Comparison.Challenged.Where(answer => answer.IsReversed).Select(answer =>
+                string name = simulated.Scenario.Name;
+                reversals.AddRange(simulated.Comparison.Challenged.Where(answer => answer.IsReversed).Select(answer =>
                     (name, ReversalKey.Format(name, answer), SensitivityText.Turns(name, [answer]).Single())));
             }
 
-            if (SavedSearch.Find(run.Out, file, on.Scenario) is { } search
+            if (SavedSearch.Find(run.Out, file, simulated.Scenario) is { } search
                 && search.Runs.Any(planned => batch.Folder.Records.Has(planned.Id)))
             {
                 Page.Add(Evaluator.Evaluate(search.In(batch.Folder.Records)), search);
@@ -112,14 +112,15 @@ internal sealed class CurrentResults(
                 continue;
             }
 
-            Page.Add(Evaluator.Evaluate(on));
-            if (on.Scenario.Tune is not null) searches.Add(SavedSearch.Missing(run.Out, file, on.Scenario));
+            Page.Add(Evaluator.Evaluate(simulated));
+            if (simulated.Scenario.Tune is not null)
+                searches.Add(SavedSearch.Missing(run.Out, file, simulated.Scenario));
         }
 
         int code = batch.Finish();
         Failed = batch.Failed;
         foreach (FinishedRun done in batch.Broken)
-            made[done.Run.Key] = BaselineRun.OfBroken(done.Run, done.Failure!, PlanOf(done.Run));
+            results[done.Run.Key] = BaselineRun.OfBroken(done.Run, done.Failure!, PlanOf(done.Run));
         return code;
     }
 
@@ -134,12 +135,13 @@ internal sealed class CurrentResults(
                 .Select(comparedRun => comparedRun.Now is null
                     ? comparedRun with { LostTag = scope.LostTag(comparedRun.Key.Scenario) } : comparedRun),
         ];
-        // If the file and its runs are unchanged, a new reversal can only come from a change in FlowSim's evaluation.
-        ILookup<bool, string> turnedNow = turned
+        // The key is whether the file and the scenario's runs are unchanged. If so, a new reversal can only come from a
+        // change in FlowSim's evaluation.
+        ILookup<bool, string> newReversals = reversals
             .Where(entry => !accepted.Turned.Contains(entry.Key))
             .ToLookup(entry => IsUnchanged(entry.Scenario), entry => entry.Line);
-        BaselineRun[] parted =
-            [.. runs.Where(comparedRun => comparedRun.HasParted).Select(comparedRun => comparedRun.Now!)];
+        BaselineRun[] withOtherTrace =
+            [.. runs.Where(comparedRun => comparedRun.HasOtherTrace).Select(comparedRun => comparedRun.Now!)];
         HashSet<string> screened =
             new(file.Scenarios.Where(scenario => scenario.Strata is not null).Select(scenario => scenario.Name));
         ChangeTests tests = new([.. runs.Where(comparedRun => !screened.Contains(comparedRun.Key.Scenario))],
@@ -147,11 +149,11 @@ internal sealed class CurrentResults(
                 .ToDictionary(scenario => scenario.Name, scenario => scenario.Criteria));
         ILookup<RunKey, RunNote> notes = missed.ToLookup(note => note.Run);
         var check = new Check(run.File, date, accepted, runs, tests.Moved,
-            [.. runs.Where(comparedRun => comparedRun.NewlyWrong.Any())
+            [.. runs.Where(comparedRun => comparedRun.NewFailures.Any())
                 .SelectMany(comparedRun => notes[comparedRun.Key]).DistinctBy(note => (note.Run.Scenario, note.Line))])
         {
             Bounds = bounds,
-            Since = dates?.Since(parted, date) ?? new Dictionary<RunKey, DateOnly>(),
+            Since = snapshots?.Since(withOtherTrace, date) ?? new Dictionary<RunKey, DateOnly>(),
             Safety = SafetyChange.FindAll(runs, tests, screened),
             Findings = [.. (Page?.Results ?? []).SelectMany(ResultText.FindingsOf,
                 (result, finding) => (result.Scenario, finding))],
@@ -159,10 +161,10 @@ internal sealed class CurrentResults(
             HasScreenedChanges =
                 runs.Any(comparedRun => !comparedRun.IsUnchanged && screened.Contains(comparedRun.Key.Scenario)),
             Options = CommandHint.Options(run.Selection, run.Out),
-            Turned = [.. turnedNow[false]],
-            TurnedByScenario = turned.IntersectBy(turnedNow[false], entry => entry.Line)
+            Turned = [.. newReversals[false]],
+            TurnedByScenario = reversals.IntersectBy(newReversals[false], entry => entry.Line)
                 .ToLookup(entry => entry.Scenario, entry => entry.Line),
-            Rejudged = [.. turnedNow[true]],
+            Rejudged = [.. newReversals[true]],
         };
         return check;
 
@@ -174,14 +176,14 @@ internal sealed class CurrentResults(
     /// </summary>
     public void Keep(DateOnly date)
     {
-        if (made.Count == requested.Count && run.Selection.HasAllScenarios) dates?.Keep(date, AsBaseline);
+        if (results.Count == requested.Count && run.Selection.HasAllScenarios) snapshots?.Keep(date, AsBaseline);
     }
 
-    internal static string HashOf(PackedFiles files)
+    internal static string HashOf(PackedFiles packed)
     {
         using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        hash.AppendData(files.Root);
-        foreach ((string name, byte[] content) in files.Included.OrderBy(file => file.Key, StringComparer.Ordinal))
+        hash.AppendData(packed.Root);
+        foreach ((string name, byte[] content) in packed.Included.OrderBy(file => file.Key, StringComparer.Ordinal))
         {
             hash.AppendData(Encoding.UTF8.GetBytes(name));
             hash.AppendData(content);
@@ -197,8 +199,8 @@ internal sealed class CurrentResults(
     private IReadOnlyList<string> PlanOf(PlannedRun planned)
     {
         string name = planned.Scenario.NameInFile;
-        if (!written.TryGetValue(name, out string? hash))
-            written.Add(name, hash = HashOf(file.Files.Pack() with
+        if (!yamlHashes.TryGetValue(name, out string? hash))
+            yamlHashes.Add(name, hash = HashOf(file.Files.Pack() with
             {
                 Root = Encoding.UTF8.GetBytes(BlockText.Format(LoneScenario.Read(file.Files.Root, name))),
             }));
@@ -207,12 +209,12 @@ internal sealed class CurrentResults(
     }
 
     /// <summary>Adds the verdicts on a scenario's bounds, and returns the expectations that each run fails.</summary>
-    private ILookup<RunKey, Expectation> JudgeBounds(ScenarioRuns on)
+    private ILookup<RunKey, Expectation> JudgeBounds(ScenarioRuns simulated)
     {
         List<(RunKey Run, Expectation Expectation)> unmet = [];
-        foreach (BoundResult bound in new BoundEvaluation(on).All)
+        foreach (BoundResult bound in new BoundEvaluation(simulated).All)
         {
-            Scenario variant = on.SelectVariants([bound.Condition]).FirstOrDefault(on).Scenario;
+            Scenario variant = simulated.SelectVariants([bound.Condition]).FirstOrDefault(simulated).Scenario;
             bounds.Add(new CheckedBound(variant.Name, bound));
             if (bound.Key is not BoundKey.Expect) continue;
             Expectation expectation = variant.Expectations[bound.Entry];
@@ -231,8 +233,8 @@ internal sealed class CurrentResults(
     {
         foreach (BaselineRun accepted in baseline.Runs.Where(line => line.Key.Scenario == challenge.Name))
         {
-            if (made.TryGetValue(accepted.Key, out BaselineRun? now) && now.Digest == accepted.Digest)
-                made[now.Key] =
+            if (results.TryGetValue(accepted.Key, out BaselineRun? now) && now.Digest == accepted.Digest)
+                results[now.Key] =
                     now with { Wrong = [.. now.Wrong.Union(accepted.Wrong.Where(RunFailureCode.IsMissed))] };
         }
     }
@@ -241,12 +243,12 @@ internal sealed class CurrentResults(
     /// Adds a scenario's runs to the current results. Every run with an upgrade gets the divergence-window metrics,
     /// whether or not its scenario names one.
     /// </summary>
-    private void Take(ScenarioRuns on, ILookup<RunKey, Expectation> unmet)
+    private void AddResults(ScenarioRuns simulated, ILookup<RunKey, Expectation> unmet)
     {
         Dictionary<ParameterSet, IReadOnlyList<string>> plans = [];
-        RunCompletion completion = new(on.EvaluationPlan);
-        DivergenceWindow? window = on.EvaluationPlan.HasUpgrade ? on.EvaluationPlan.Window : null;
-        foreach ((PlannedRun planned, RunRecord record) in on.Completed.Select(completion.AddBaselineMetrics))
+        RunCompletion completion = new(simulated.EvaluationPlan);
+        DivergenceWindow? window = simulated.EvaluationPlan.HasUpgrade ? simulated.EvaluationPlan.Window : null;
+        foreach ((PlannedRun planned, RunRecord record) in simulated.Completed.Select(completion.AddBaselineMetrics))
         {
             if (!plans.TryGetValue(planned.Set, out IReadOnlyList<string>? lines))
             {
@@ -254,7 +256,7 @@ internal sealed class CurrentResults(
                 plans.Add(planned.Set, lines = [.. PlanOf(planned), .. counted]);
             }
 
-            made[planned.Key] = BaselineRun.Of(planned, record, lines, [.. unmet[planned.Key]]);
+            results[planned.Key] = BaselineRun.Of(planned, record, lines, [.. unmet[planned.Key]]);
         }
     }
 }
@@ -272,29 +274,29 @@ internal sealed class CheckSnapshots(string folder)
     {
         using StringWriter text = new();
         BaselineText.Write(text, current);
-        string written = text.ToString();
+        string content = text.ToString();
         Directory.CreateDirectory(folder);
-        (DateOnly Night, string Path)[] kept = Until(date);
-        if (kept.Length > 0 && File.ReadAllText(kept[^1].Path) == written)
+        (DateOnly Date, string Path)[] kept = ListUntil(date);
+        if (kept.Length > 0 && File.ReadAllText(kept[^1].Path) == content)
             return;
-        NewFile.ReplaceText(PathOf(date), written);
+        NewFile.ReplaceText(PathOf(date), content);
     }
 
     /// <summary>For each run, the date since which it has had its current digest.</summary>
     /// <param name="current">The date of the current check.</param>
     public IReadOnlyDictionary<RunKey, DateOnly> Since(IEnumerable<BaselineRun> runs, DateOnly current)
     {
-        Dictionary<RunKey, BaselineRun> open = runs.ToDictionary(run => run.Key);
+        Dictionary<RunKey, BaselineRun> pending = runs.ToDictionary(run => run.Key);
         Dictionary<RunKey, DateOnly> since = [];
-        foreach ((DateOnly date, string path) in Until(current).Reverse())
+        foreach ((DateOnly date, string path) in ListUntil(current).Reverse())
         {
-            if (open.Count == 0) break;
-            foreach (BaselineRun then in RunsOf(path))
+            if (pending.Count == 0) break;
+            foreach (BaselineRun past in RunsOf(path))
             {
                 // If this snapshot lacks a run, keep looking for that run in older snapshots.
-                if (!open.TryGetValue(then.Key, out BaselineRun? now)) continue;
-                if (then.Digest == now.Digest) since[then.Key] = date;
-                else open.Remove(then.Key);
+                if (!pending.TryGetValue(past.Key, out BaselineRun? now)) continue;
+                if (past.Digest == now.Digest) since[past.Key] = date;
+                else pending.Remove(past.Key);
             }
         }
 
@@ -308,7 +310,7 @@ internal sealed class CheckSnapshots(string folder)
     {
         try
         {
-            return BaselineText.Read(InputFile.Read(path, path, said => new ScenarioException(said))).Runs;
+            return BaselineText.Read(InputFile.Read(path, path, problem => new ScenarioException(problem))).Runs;
         }
         catch (ScenarioException)
         {
@@ -316,13 +318,13 @@ internal sealed class CheckSnapshots(string folder)
         }
     }
 
-    private (DateOnly Night, string Path)[] Until(DateOnly last) => !Directory.Exists(folder) ? [] :
+    private (DateOnly Date, string Path)[] ListUntil(DateOnly last) => !Directory.Exists(folder) ? [] :
     [
-        .. Directory.EnumerateFiles(folder, $"*{Ending}").Select(path => (IsNight: DateOnly.TryParseExact(
+        .. Directory.EnumerateFiles(folder, $"*{Ending}").Select(path => (HasDate: DateOnly.TryParseExact(
                 Path.GetFileNameWithoutExtension(path), DateFormat, CultureInfo.InvariantCulture, DateTimeStyles.None,
-                out DateOnly date), Night: date, Path: path))
-            .Where(file => file.IsNight && file.Night <= last)
-            .Select(file => (file.Night, file.Path)).OrderBy(file => file.Night),
+                out DateOnly date), Date: date, Path: path))
+            .Where(file => file.HasDate && file.Date <= last)
+            .Select(file => (file.Date, file.Path)).OrderBy(file => file.Date),
     ];
 
     private string PathOf(DateOnly date) =>

@@ -22,12 +22,12 @@ internal sealed record HistoryEntry(
     internal const string Current = Family + "1";
 
     /// <summary>The scenario keys that <see cref="Checked.Inputs"/> leaves out, as in stored histories.</summary>
-    private static readonly HashSet<string> Neutral =
+    private static readonly HashSet<string> UnhashedKeys =
         new(["question", "tags", "seeds", "decides", "margins", "limits", "tune"]);
 
-    private static readonly DurationHistogram Unused = new();
+    private static readonly DurationHistogram EmptyHistogram = new();
 
-    private static readonly string Unjudged = MetricToken.Format(new CensoredValue(0, CensoringKind.AtLeast));
+    private static readonly string UnjudgedValue = MetricToken.Format(new CensoredValue(0, CensoringKind.AtLeast));
 
     [Description("Earlier checks of that date with another text, other inputs or another simulator, in the same form. "
         + "Their runs stay in their pools. Absent if there are none.")]
@@ -40,14 +40,14 @@ internal sealed record HistoryEntry(
     internal HistoryEntry With(Checked check)
     {
         Checked? earlier = Scenarios.FirstOrDefault(entry => entry.Scenario == check.Scenario);
-        if (earlier is null) return Listing(check);
-        if (check.Repeats(earlier)) return Listing(check.Over(earlier));
-        return Listing(check with { Replaces = check.ChangeFrom(earlier) }) with
+        if (earlier is null) return WithLatest(check);
+        if (check.Repeats(earlier)) return WithLatest(check.MergeWith(earlier));
+        return WithLatest(check with { Replaces = check.ChangeFrom(earlier) }) with
         {
             Superseded = [.. Superseded ?? [], earlier],
         };
 
-        HistoryEntry Listing(Checked latest) => this with
+        HistoryEntry WithLatest(Checked latest) => this with
         {
             Scenarios = [.. Scenarios.Where(entry => entry.Scenario != latest.Scenario).Append(latest)
                 .OrderBy(entry => entry.Scenario, StringComparer.Ordinal)],
@@ -83,7 +83,7 @@ internal sealed record HistoryEntry(
             where RatioOfSums.HasCase(measured, rate.Name)
             select KeyValuePair.Create(rate.Name + CountToken.Suffix, CountToken.Format(measured.Counts![rate.Name])))
             .ToDictionary();
-        if (run.HasSchedule && !ScheduleDrift.IsKnown(measured)) values[ScheduleDrift.OffSchedule.Name] = Unjudged;
+        if (run.HasSchedule && !ScheduleDrift.IsKnown(measured)) values[ScheduleDrift.OffSchedule.Name] = UnjudgedValue;
         return values;
     }
 
@@ -99,8 +99,8 @@ internal sealed record HistoryEntry(
     /// <summary>The median or mean over runs, computed as in other reports; null without runs.</summary>
     internal static CensoredValue? Centre(MetricDefinition metric, IEnumerable<CensoredValue> runs) =>
         SetEstimate.Of(new SetSample("", [.. runs.Select(value => new Measurement(default,
-            [new MetricValue(metric.Name, value.Value, value.Censoring)], Unused, new ViewSeries(1, [])))]), metric)
-            .Estimate is { } centre ? new CensoredValue(centre.Value, centre.Censoring) : null;
+            [new MetricValue(metric.Name, value.Value, value.Censoring)], EmptyHistogram, new ViewSeries(1, [])))]),
+                metric).Estimate is { } centre ? new CensoredValue(centre.Value, centre.Censoring) : null;
 
     /// <summary>The check of one scenario on one date.</summary>
     public sealed record Checked(
@@ -134,32 +134,34 @@ internal sealed record HistoryEntry(
         {
             Scenario scenario = planned[0].Scenario;
             PlannedRun[] sets = [.. planned.DistinctBy(run => run.Set)];
-            ILookup<RunKey, BaselineRun> ownLookup = results.ToLookup(run => run.Key with { Seed = 0 });
-            ILookup<RunKey, Run> others = check.NewRuns.ToLookup(run => run.Key with { Seed = 0 }, run => run.Stored);
-            ILookup<RunKey, ulong> missing = check.Unfinished.ToLookup(run => run with { Seed = 0 }, run => run.Seed);
-            string? window = sets.SelectMany(set => ownLookup[set.Key with { Seed = 0 }]).Select(CountedWindow.Of)
+            ILookup<RunKey, BaselineRun> fileSeedRuns = results.ToLookup(run => run.Key with { Seed = 0 });
+            ILookup<RunKey, Run> newSeedRuns =
+                check.NewRuns.ToLookup(run => run.Key with { Seed = 0 }, run => run.Stored);
+            ILookup<RunKey, ulong> unfinishedSeeds =
+                check.Unfinished.ToLookup(run => run with { Seed = 0 }, run => run.Seed);
+            string? window = sets.SelectMany(set => fileSeedRuns[set.Key with { Seed = 0 }]).Select(CountedWindow.Of)
                 .FirstOrDefault(countedWindow => countedWindow is not null)?.Period;
             YamlMapping written = LoneScenario.Read(file.Files.Root, scenario.NameInFile);
             string[] planning =
                 [window ?? "", .. sets.Select(run => Plan.BySeed(scenario, run.Set, true)(1).InputHash)];
-            return new Checked(scenario.Name, InputsOf(file, written, planning), Build.ShortOf(Build.Hash), 0, null,
+            return new Checked(scenario.Name, HashInputs(file, written, planning), Build.ShortOf(Build.Hash), 0, null,
             [
                 .. from set in sets
                    let key = set.Key with { Seed = 0 }
                    select new OfSet(
-                       key.Set, ValuesOf(set, metric => scenario.Strata is null ? Over(ownLookup[key], metric)
-                       : null), [.. others[key]])
+                       key.Set, ValuesOf(set, metric => scenario.Strata is null ? Summarize(fileSeedRuns[key], metric)
+                       : null), [.. newSeedRuns[key]])
                    {
                        RunInputs = PoolKeys.HashInputs(set),
                        Expectations = PoolKeys.HashExpectations(set, window),
-                   }.WithUnfinished(missing[key]),
+                   }.WithUnfinished(unfinishedSeeds[key]),
             ])
             {
-                SortedInputs = InputsOf(file, (YamlMapping)Sorted(written), planning),
+                SortedInputs = HashInputs(file, (YamlMapping)SortKeys(written), planning),
                 Release = Build.Version,
             };
 
-            static CensoredValue? Over(IEnumerable<BaselineRun> runs, MetricDefinition metric) =>
+            static CensoredValue? Summarize(IEnumerable<BaselineRun> runs, MetricDefinition metric) =>
                 RateMetrics.Has(metric.Name)
                     ? Pooled(runs.Select(run => run.CountOf(metric.Name)))
                     : Centre(metric, runs.Where(run => run.Figures.ContainsKey(metric.Name))
@@ -176,10 +178,10 @@ internal sealed record HistoryEntry(
                 .SequenceEqual(other.Sets.Select(set => (set.Set, set.RunInputs, set.Expectations)));
 
         /// <summary>Merges in the new seeds of a check of the same date that this one repeats.</summary>
-        internal Checked Over(Checked earlier) => this with
+        internal Checked MergeWith(Checked earlier) => this with
         {
             Replaces = earlier.Replaces,
-            Sets = [.. Sets.Zip(earlier.Sets, (set, before) => set.Over(before))],
+            Sets = [.. Sets.Zip(earlier.Sets, (set, before) => set.MergeWith(before))],
         };
 
         internal OfSet? Find(string set) => Sets.FirstOrDefault(ofSet => ofSet.Set == set);
@@ -188,12 +190,12 @@ internal sealed record HistoryEntry(
         /// Hashes a scenario's YAML text and each set's planned run with seed 1. This must not change, as some
         /// stored checks have no other hash by which to join a pool.
         /// </summary>
-        private static string InputsOf(ScenarioFile file, YamlMapping written, string[] planning)
+        private static string HashInputs(ScenarioFile file, YamlMapping written, string[] planning)
         {
             string text = BlockText.Format(written with
             {
-                Entries = [.. written.Entries.Where(entry => !Neutral.Contains(entry.Key.Text)).Select(entry =>
-                    entry.Key.Text is "sets" ? entry with { Value = Undescribed(entry.Value) } : entry)],
+                Entries = [.. written.Entries.Where(entry => !UnhashedKeys.Contains(entry.Key.Text)).Select(entry =>
+                    entry.Key.Text is "sets" ? entry with { Value = WithoutDescriptions(entry.Value) } : entry)],
             });
             PackedFiles files = file.Files.Pack();
             return CurrentResults.HashOf(files with
@@ -204,21 +206,21 @@ internal sealed record HistoryEntry(
             });
         }
 
-        private static YamlNode Undescribed(YamlNode sets) => sets switch
+        private static YamlNode WithoutDescriptions(YamlNode sets) => sets switch
         {
-            YamlList list => list with { Items = [.. list.Items.Select(Undescribed)] },
+            YamlList list => list with { Items = [.. list.Items.Select(WithoutDescriptions)] },
             YamlMapping set => set.With(SetFormat.Description.Key, null),
             _ => sets,
         };
 
         /// <summary>Sorts keys recursively, except a sweep's factors, whose order determines the set names.</summary>
-        private static YamlNode Sorted(YamlNode node) => node switch
+        private static YamlNode SortKeys(YamlNode node) => node switch
         {
-            YamlList list => list with { Items = [.. list.Items.Select(Sorted)] },
+            YamlList list => list with { Items = [.. list.Items.Select(SortKeys)] },
             YamlMapping mapping => mapping with
             {
                 Entries = [.. mapping.Entries.OrderBy(entry => entry.Key.Text, StringComparer.Ordinal).Select(entry =>
-                    entry.Key.Text is "sweep" ? entry : entry with { Value = Sorted(entry.Value) })],
+                    entry.Key.Text is "sweep" ? entry : entry with { Value = SortKeys(entry.Value) })],
             },
             _ => node,
         };
@@ -252,7 +254,7 @@ internal sealed record HistoryEntry(
         internal bool HasNewSeeds => NewSeeds.Count > 0 || Unfinished is [_, ..];
 
         /// <summary>Merges in the new seeds of an earlier check of the same date.</summary>
-        internal OfSet Over(OfSet earlier) => (this with
+        internal OfSet MergeWith(OfSet earlier) => (this with
         {
             NewSeeds = [.. NewSeeds.UnionBy(earlier.NewSeeds, run => run.Seed).OrderBy(run => run.Seed)],
         }).WithUnfinished([.. Unfinished ?? [], .. earlier.Unfinished ?? []]);
@@ -260,7 +262,8 @@ internal sealed record HistoryEntry(
         /// <summary>Marks the given seeds as unfinished, except those that have a result.</summary>
         internal OfSet WithUnfinished(IEnumerable<ulong> seeds) => this with
         {
-            Unfinished = seeds.Except(NewSeeds.Select(run => run.Seed)).Order().ToArray() is [_, ..] left ? left : null,
+            Unfinished = seeds.Except(NewSeeds.Select(run => run.Seed)).Order().ToArray() is [_, ..] remaining
+                ? remaining : null,
         };
     }
 
@@ -275,7 +278,7 @@ internal sealed record HistoryEntry(
             + "could not be judged.")]
         IReadOnlyDictionary<string, string> Values)
     {
-        internal bool IsScheduleUnjudged => Unjudged == Values.GetValueOrDefault(ScheduleDrift.OffSchedule.Name);
+        internal bool IsScheduleUnjudged => UnjudgedValue == Values.GetValueOrDefault(ScheduleDrift.OffSchedule.Name);
 
         internal bool Has(RunEvent runEvent) => Events.Contains(runEvent.Name);
     }

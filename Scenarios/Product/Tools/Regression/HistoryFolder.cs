@@ -35,10 +35,10 @@ internal sealed partial class HistoryFolder(string folder)
     /// <summary>Adds scenarios to the entry of a date. An unreadable file is never overwritten.</summary>
     /// <returns>All entries, by date.</returns>
     /// <exception cref="IOException">The entry was not written; the previous content remains.</exception>
-    public IReadOnlyList<HistoryEntry> Add(DateOnly night, IReadOnlyList<HistoryEntry.Checked> scenarios)
+    public IReadOnlyList<HistoryEntry> Add(DateOnly checkDate, IReadOnlyList<HistoryEntry.Checked> scenarios)
     {
         Directory.CreateDirectory(folder);
-        using FileStream held = Lock();
+        using FileStream folderLock = Lock();
         NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
         SortedDictionary<DateOnly, HistoryEntry> all = [];
         bool mayWrite = true;
@@ -53,15 +53,15 @@ internal sealed partial class HistoryFolder(string folder)
             }
             else if (newer is not null)
             {
-                mayWrite &= date != night;
+                mayWrite &= date != checkDate;
                 notes.Add($"{path} has the format {newer}, and this build reads {HistoryEntry.Current}: that night is "
-                    + $"left out{(date == night ? ", and this check is not saved" : "")}. Update FlowSim");
+                    + $"left out{(date == checkDate ? ", and this check is not saved" : "")}. Update FlowSim");
             }
             else
             {
                 string restore = "repeat the check with --new-seeds and --night "
                     + Path.GetFileNameWithoutExtension(path);
-                notes.Add(date != night ? $"{path} is damaged: its runs are left out. To restore them, {restore}"
+                notes.Add(date != checkDate ? $"{path} is damaged: its runs are left out. To restore them, {restore}"
                     : $"{path} was damaged and was set aside as {SetAside(path)}; that night was simulated again"
                         + (scenarios.Any(scenario => scenario.HasNewSeeds) ? ", and has the new seeds of this check"
                             : $" without new seeds. To restore those, {restore}"));
@@ -73,13 +73,14 @@ internal sealed partial class HistoryFolder(string folder)
             .OrderBy(scenario => scenario.Order).ToLookup(entry => entry.Scenario);
         long order = all.Values.SelectMany(entry => entry.Scenarios).Select(scenario => scenario.Order)
             .DefaultIfEmpty().Max() + 1;
-        all.TryAdd(night, new HistoryEntry(HistoryEntry.Current, night, []));
+        all.TryAdd(checkDate, new HistoryEntry(HistoryEntry.Current, checkDate, []));
         foreach (HistoryEntry.Checked entry in scenarios)
-            all[night] =
-                all[night].With(HistoryMigration.KeepHash(entry, earlier[entry.Scenario]) with { Order = order });
+            all[checkDate] =
+                all[checkDate].With(HistoryMigration.KeepHash(entry, earlier[entry.Scenario]) with { Order = order });
         if (mayWrite)
-            NewFile.Replace(Path.Combine(folder, night.ToString(DateFormat, CultureInfo.InvariantCulture) + ".json"),
-                stream => JsonSerializer.Serialize(stream, all[night], Json.HistoryEntry));
+            NewFile.Replace(
+                Path.Combine(folder, checkDate.ToString(DateFormat, CultureInfo.InvariantCulture) + ".json"),
+                stream => JsonSerializer.Serialize(stream, all[checkDate], Json.HistoryEntry));
         return [.. all.Values];
     }
 
@@ -91,7 +92,7 @@ internal sealed partial class HistoryFolder(string folder)
         try
         {
             using var json = JsonDocument.Parse(
-                InputFile.Read(path, path, said => new ScenarioException(said), InputFile.MaxData).Text);
+                InputFile.Read(path, path, problem => new ScenarioException(problem), InputFile.MaxData).Text);
             if (json.RootElement.GetProperty("format").GetString() is { } format and not HistoryEntry.Current)
                 return (null, format.StartsWith(HistoryEntry.Family, StringComparison.Ordinal)
                     && uint.TryParse(format.AsSpan(HistoryEntry.Family.Length), NumberStyles.None,
@@ -99,7 +100,7 @@ internal sealed partial class HistoryFolder(string folder)
             HistoryEntry entry = json.Deserialize(Json.HistoryEntry)!;
             return (entry.Night == date && IsValid(entry) ? entry : null, null);
         }
-        catch (Exception wrong) when (wrong is ScenarioException or JsonException or InvalidOperationException
+        catch (Exception error) when (error is ScenarioException or JsonException or InvalidOperationException
             or KeyNotFoundException or FormatException)
         {
             return (null, null);
@@ -113,17 +114,18 @@ internal sealed partial class HistoryFolder(string folder)
     /// <exception cref="FormatException">A value is not a number.</exception>
     private static bool IsValid(HistoryEntry entry)
     {
-        return Each(entry.Scenarios, candidate => candidate.Scenario, IsValidCheck)
-            && Each(entry.Superseded ?? [], candidate => (candidate.Scenario, candidate.Order), IsValidCheck);
+        return AreValidAndDistinct(entry.Scenarios, candidate => candidate.Scenario, IsValidCheck)
+            && AreValidAndDistinct(entry.Superseded ?? [], candidate => (candidate.Scenario, candidate.Order),
+                IsValidCheck);
 
         bool IsValidCheck(HistoryEntry.Checked scenario) => scenario.Order is > 0 and < long.MaxValue - 1
-            && Each(scenario.Sets, set => set.Set, set => AreNumbers(set.Values)
-                && Each(set.NewSeeds, run => run.Seed, run =>
+            && AreValidAndDistinct(scenario.Sets, set => set.Set, set => AreNumbers(set.Values)
+                && AreValidAndDistinct(set.NewSeeds, run => run.Seed, run =>
                     AreNumbers(run.Values) && RunEvent.All.Count(run.Has) == run.Events.Count)
-                && Each([.. set.NewSeeds.Select(run => run.Seed), .. set.Unfinished ?? []], seed => seed,
+                && AreValidAndDistinct([.. set.NewSeeds.Select(run => run.Seed), .. set.Unfinished ?? []], seed => seed,
                     (ulong seed) => NewSeeds.IsDerivedFrom(entry.Night, seed)));
 
-        static bool Each<T, TKey>(IReadOnlyList<T> all, Func<T, TKey> key, Func<T, bool> isValid) =>
+        static bool AreValidAndDistinct<T, TKey>(IReadOnlyList<T> all, Func<T, TKey> key, Func<T, bool> isValid) =>
             all.All(item => item is not null && isValid(item)) && all.DistinctBy(key).Count() == all.Count;
 
         static bool AreNumbers(IReadOnlyDictionary<string, string> values) => values.All(value =>
@@ -143,7 +145,7 @@ internal sealed partial class HistoryFolder(string folder)
     /// <summary>Waits for exclusive access to the folder. The lock is released if the process exits.</summary>
     private FileStream Lock()
     {
-        const int MostTries = 600;
+        const int MaxTries = 600;
         string path = Path.Combine(folder, ".lock");
         for (int tries = 1; ; tries++)
         {
@@ -151,7 +153,7 @@ internal sealed partial class HistoryFolder(string folder)
             {
                 return new FileStream(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
             }
-            catch (IOException) when (tries < MostTries && File.Exists(path))
+            catch (IOException) when (tries < MaxTries && File.Exists(path))
             {
                 Thread.Sleep(100);
             }

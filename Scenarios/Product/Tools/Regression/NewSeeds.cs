@@ -49,10 +49,10 @@ internal sealed class NewSeeds(
     public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
 
     public static IReadOnlyList<ulong> Derive(DateOnly date, int count) =>
-        [.. Enumerable.Range(1, count).Select(number => Number(date) * PerCheck + (ulong)number)];
+        [.. Enumerable.Range(1, count).Select(number => DateAsNumber(date) * PerCheck + (ulong)number)];
 
     /// <summary>Whether a seed was derived from the given date.</summary>
-    public static bool IsDerivedFrom(DateOnly date, ulong seed) => seed / PerCheck == Number(date);
+    public static bool IsDerivedFrom(DateOnly date, ulong seed) => seed / PerCheck == DateAsNumber(date);
 
     /// <summary>The smallest <c>--new-seeds</c> that includes the given seed.</summary>
     public static int CountFor(ulong seed) => (int)(seed % PerCheck);
@@ -73,7 +73,7 @@ internal sealed class NewSeeds(
         batch.Simulate(chosen, cancel);
         int code = batch.Finish();
         // Collect the finished runs even if time ran out: checks on later dates use other seeds.
-        RecordStore records = new(Path.Combine(run.Out, RecordStore.Name), line => error.Write(line + "\n"));
+        RecordStore records = new(Path.Combine(run.Out, RecordStore.Name), warning => error.Write(warning + "\n"));
         HashSet<RunKey> broken = [.. batch.Broken.Select(done => done.Run.Key)];
         foreach (PlannedRun[] all in chosen.GroupBy(planned => planned.Scenario).Select(group => group.ToArray()))
         {
@@ -87,7 +87,8 @@ internal sealed class NewSeeds(
                     {
                         Hint = CommandHint.OnRun("explain", run, planned.Key),
                     });
-                    if ((NewHarm(planned, record) ?? NewDivergence(planned, record)) is { } text) Add(planned, text);
+                    if ((DescribeNewHarm(planned, record) ?? DescribeNewDivergence(planned, record)) is { } text)
+                        Add(planned, text);
                 }
                 else if (broken.Contains(planned.Key))
                 {
@@ -115,53 +116,57 @@ internal sealed class NewSeeds(
     private static Dictionary<RunKey, RunRecord> Complete(Batch batch, PlannedRun[] chosen, RecordStore records)
     {
         IEnumerable<Scenario> variants = batch.FindVariantRuns(chosen).Select(planned => planned.Scenario).Distinct();
-        var on = ScenarioRuns.LoadWithVariants(
+        var loaded = ScenarioRuns.LoadWithVariants(
             chosen[0].Scenario, variants, batch.Plan, records.Find, finished: [], requested: null);
-        return on.Completed.Select(new RunCompletion(on.EvaluationPlan).AddBaselineMetrics)
+        return loaded.Completed.Select(new RunCompletion(loaded.EvaluationPlan).AddBaselineMetrics)
             .ToDictionary(completed => completed.Run.Key, completed => completed.Record);
     }
 
-    /// <summary>A broken chain or a capped symptom that the file's seeds do not all have; null for none.</summary>
-    private string? NewHarm(PlannedRun planned, RunRecord record)
+    /// <summary>A fork, halt, incorrect seal or forbidden symptom that does not occur with all of the file's seeds;
+    /// null for none.</summary>
+    private string? DescribeNewHarm(PlannedRun planned, RunRecord record)
     {
         if (RunFailureCode.OfChain(planned, record).ToArray() is [_, ..] words)
-            return words.Where(word => !IsKnown(planned, word)).Select(RunFailureCode.Text).FirstOrDefault();
+            return words.Where(code => !IsKnown(planned, code)).Select(RunFailureCode.Text).FirstOrDefault();
         IReadOnlyList<SharedSymptom> symptoms = Symptoms.Shared(Symptoms.InSet(record.Measurement), 1);
-        // A miss that the file's seeds have without a symptom excuses no symptom.
-        bool isNew = symptoms.Count > 0 && LinesOf(planned).Any(line => line.Unexpected.Count == 0);
-        foreach ((Expectation cap, RunCheck check) in RunFailureCode.Unmet(planned, record))
+        // A symptom is new if any of the file's seeds has none, even if that seed misses the same expectation.
+        bool isNew = symptoms.Count > 0 && FileSeedRunsOf(planned).Any(fileRun => fileRun.Unexpected.Count == 0);
+        foreach ((Expectation expectation, RunCheck check) in RunFailureCode.Unmet(planned, record))
         {
-            if (check.AwaitsRollout || !cap.Limit.IsFailedBySymptom(record.Measurement)) continue;
-            if (!isNew && IsKnown(planned, RunFailureCode.CodeOf(cap))) continue;
-            return symptoms.Count > 0 ? SymptomText.Clauses(symptoms).Text : MissOf(cap, check);
+            if (check.AwaitsRollout || !expectation.Limit.IsFailedBySymptom(record.Measurement)) continue;
+            if (!isNew && IsKnown(planned, RunFailureCode.CodeOf(expectation))) continue;
+            return symptoms.Count > 0 ? SymptomText.Clauses(symptoms).Text : DescribeMiss(expectation, check);
         }
 
         return null;
     }
 
-    /// <summary>A miss of a cap of 0 on divergence that all of the file's seeds meet; null for none.</summary>
-    private string? NewDivergence(PlannedRun planned, RunRecord record)
+    /// <summary>A missed expectation that forbids divergence, if all of the file's seeds meet it; null for none.
+    /// </summary>
+    private string? DescribeNewDivergence(PlannedRun planned, RunRecord record)
     {
-        foreach ((Expectation cap, RunCheck check) in RunFailureCode.Unmet(planned, record))
+        foreach ((Expectation expectation, RunCheck check) in RunFailureCode.Unmet(planned, record))
         {
-            if (check.Verdict is not BoundVerdict.Missed || !cap.Limit.ForbidsDivergence()) continue;
-            if (!LinesOf(planned).Any(line => line.Is(RunFailureCode.CodeOf(cap)))) return MissOf(cap, check);
+            if (check.Verdict is not BoundVerdict.Missed || !expectation.Limit.ForbidsDivergence()) continue;
+            if (!FileSeedRunsOf(planned).Any(fileRun => fileRun.Is(RunFailureCode.CodeOf(expectation))))
+                return DescribeMiss(expectation, check);
         }
 
         return null;
     }
 
-    private static string MissOf(Expectation cap, RunCheck check) => $"{cap.Metric} {Expected.Miss(cap, check)}";
+    private static string DescribeMiss(Expectation expectation, RunCheck check) =>
+        $"{expectation.Metric} {Expected.Miss(expectation, check)}";
 
-    private static ulong Number(DateOnly date) => (ulong)(date.Year * 10_000 + date.Month * 100 + date.Day);
+    private static ulong DateAsNumber(DateOnly date) => (ulong)(date.Year * 10_000 + date.Month * 100 + date.Day);
 
     /// <summary>
     /// Whether the run's set has this failure with every seed of the file, so that it is not a new finding.
     /// </summary>
-    private bool IsKnown(PlannedRun planned, string word) => LinesOf(planned).All(line => line.Is(word));
+    private bool IsKnown(PlannedRun planned, string code) => FileSeedRunsOf(planned).All(fileRun => fileRun.Is(code));
 
-    private IEnumerable<BaselineRun> LinesOf(PlannedRun planned) =>
-        current.Runs.Where(line => (line.Key with { Seed = 0 }) == (planned.Key with { Seed = 0 }));
+    private IEnumerable<BaselineRun> FileSeedRunsOf(PlannedRun planned) =>
+        current.Runs.Where(fileRun => (fileRun.Key with { Seed = 0 }) == (planned.Key with { Seed = 0 }));
 }
 
 /// <summary>An adverse event in a run with a new seed, whether or not it fails the check.</summary>

@@ -38,7 +38,7 @@ internal sealed class PastChecks
     /// <summary>The checks of a scenario, in the order in which they ran.</summary>
     public IEnumerable<PastCheck> Named(string scenario) => byName[scenario];
 
-    /// <summary>The new seeds of all nights with a set's inputs and simulator.</summary>
+    /// <summary>The new seeds of all checks with a set's inputs and simulator.</summary>
     public SetPool PoolFor(PastSet now) => Pool(now, _ => true);
 
     /// <summary>The part of a set's pool that its expectations judged.</summary>
@@ -47,7 +47,7 @@ internal sealed class PastChecks
 
     /// <summary>The pooled runs of a set's date, which several checks of that date may have added.</summary>
     public IReadOnlyList<HistoryEntry.Run> RunsOnItsDate(PastSet set) =>
-        new SetPool([.. Alike(set).Where(pastSet => pastSet.Check.Date == set.Check.Date)], null).Runs;
+        new SetPool([.. FindWithSameInputs(set).Where(pastSet => pastSet.Check.Date == set.Check.Date)], null).Runs;
 
     /// <summary>For each date, a scenario's last check and the current sets in it. A renamed scenario or set is
     /// recognized by its inputs.</summary>
@@ -59,9 +59,9 @@ internal sealed class PastChecks
             current.SelectMany(set => byInputs[set.Stored.RunInputs], (_, set) => set.Check);
         return Named(name).Concat(related).GroupBy(check => check.Date).OrderBy(date => date.Key)
             .Select(date => date.MaxBy(check => (check.Stored.Scenario == name, check.Stored.Order))!)
-            .Select(check => (check, Array.ConvertAll(current, set => Counterpart(check, set.Stored))));
+            .Select(check => (check, Array.ConvertAll(current, set => FindCounterpart(check, set.Stored))));
 
-        PastSet? Counterpart(PastCheck check, HistoryEntry.OfSet set)
+        PastSet? FindCounterpart(PastCheck check, HistoryEntry.OfSet set)
         {
             // In another scenario, the same name may stand for an unrelated set.
             HistoryEntry.OfSet? found = (check.Stored.Scenario == name ? check.Stored.Find(set.Set) : null)
@@ -70,12 +70,12 @@ internal sealed class PastChecks
         }
     }
 
-    private IEnumerable<PastSet> Alike(PastSet set) =>
+    private IEnumerable<PastSet> FindWithSameInputs(PastSet set) =>
         byInputs[set.Stored.RunInputs].Where(pastSet => pastSet.Check.Stored.Simulator == set.Check.Stored.Simulator);
 
-    private SetPool Pool(PastSet now, Func<HistoryEntry.OfSet, bool> counts)
+    private SetPool Pool(PastSet now, Func<HistoryEntry.OfSet, bool> isIncluded)
     {
-        PastSet[] members = [.. Alike(now).Where(set => counts(set.Stored))];
+        PastSet[] members = [.. FindWithSameInputs(now).Where(set => isIncluded(set.Stored))];
         HistoryEntry.Checked start = members.FirstOrDefault(set => set.Stored.HasNewSeeds, now).Check.Stored;
         HistoryEntry.Checked? excluded = Named(now.Check.Stored.Scenario).Concat(Named(start.Scenario))
             .Select(check => check.Stored)
@@ -84,7 +84,7 @@ internal sealed class PastChecks
         return new SetPool(members, excluded is null ? members[0].Check.Stored.Replaces : ChangeSince(excluded));
 
         string? ChangeSince(HistoryEntry.Checked check) => NameChange(
-            !check.Sets.Any(set => set.RunInputs == now.Stored.RunInputs && counts(set)),
+            !check.Sets.Any(set => set.RunInputs == now.Stored.RunInputs && isIncluded(set)),
             check.Simulator != start.Simulator);
     }
 }

@@ -27,7 +27,7 @@ internal static class RunFailureCode
     /// <param name="unmet">The expectations that the run does not meet.</param>
     internal static IEnumerable<string> Words(PlannedRun run, RunRecord record, IEnumerable<Expectation> unmet)
     {
-        foreach (string word in OfChain(run, record)) yield return word;
+        foreach (string failure in OfChain(run, record)) yield return failure;
         if (CutShort.IsCutShort(run, record)) yield return "cut-short";
         foreach (string code in unmet.Select(CodeOf).Distinct()) yield return code;
     }
@@ -50,22 +50,22 @@ internal static class RunFailureCode
     }
 
     /// <summary>Whether a code denotes a missed expectation rather than a failure of the chain.</summary>
-    public static bool IsMissed(string word) => word.StartsWith(Missed, StringComparison.Ordinal);
+    public static bool IsMissed(string failure) => failure.StartsWith(Missed, StringComparison.Ordinal);
 
     /// <summary>The wording of a failure code for users.</summary>
-    internal static string Text(string word) => word switch
+    internal static string Text(string failure) => failure switch
     {
         Broken => "a protocol invariant was violated",
         ChainStopped => "finalization halted",
         "sealing-stopped" => "sealing halted",
         "cut-short" => "the simulation ended early or before a fault began",
-        _ => Sentence(word),
+        _ => Sentence(failure),
     };
 
     /// <summary>The wording of a failure code in <c>check.json</c>. These values are released and must not change.
     /// </summary>
     /// <exception cref="FormatException">The code is unknown.</exception>
-    public static string Sentence(string word) => word switch
+    public static string Sentence(string failure) => failure switch
     {
         Broken => "the protocol broke",
         Forked => "the chain forked",
@@ -73,10 +73,10 @@ internal static class RunFailureCode
         "sealing-stopped" => "sealing stopped",
         IncorrectSeal => "an incorrect result was sealed",
         "cut-short" => "the run ended before its time or before a fault",
-        _ when IsMissed(word) => "did not meet the expected " + Uri.UnescapeDataString(word[Missed.Length..])
+        _ when IsMissed(failure) => "did not meet the expected " + Uri.UnescapeDataString(failure[Missed.Length..])
             .Replace(ThanMark, " vs ")
             .Replace("≥", " ≥ ").Replace("≤", " ≤ "),
-        _ => throw new FormatException($"'{word}' says nothing of a run"),
+        _ => throw new FormatException($"'{failure}' says nothing of a run"),
     };
 
     /// <summary>An expectation's code. It includes the bounds, so editing them yields a new code.</summary>
@@ -84,10 +84,11 @@ internal static class RunFailureCode
     {
         // A baseline separates its columns by spaces, which a set's name may have.
         string than = expectation.Than is { } set ? ThanMark + Uri.EscapeDataString(set) : "";
-        return Missed + expectation.Metric + End("≥", expectation.Min) + End("≤", expectation.Max) + than;
+        return Missed + expectation.Metric + FormatBound("≥", expectation.Min) + FormatBound("≤", expectation.Max)
+            + than;
 
-        string End(string sign, double? end) => end is null ? ""
-            : expectation.AsSetLimit.IsRelative ? FormattableString.Invariant($"{sign}{100 * end:0.####}%")
-            : FormattableString.Invariant($"{sign}{end:R}");
+        string FormatBound(string sign, double? bound) => bound is null ? ""
+            : expectation.AsSetLimit.IsRelative ? FormattableString.Invariant($"{sign}{100 * bound:0.####}%")
+            : FormattableString.Invariant($"{sign}{bound:R}");
     }
 }

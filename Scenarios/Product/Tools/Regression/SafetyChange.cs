@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Regression;
 
 /// <summary>A count of halts, incorrect seals or diverged nodes that a baseline can hold.</summary>
 /// <param name="Noun">What is counted.</param>
-/// <param name="Among">The denominator in one run if the metric is a fraction; null if it is a count.</param>
-internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<BaselineRun, int?>? Among)
+/// <param name="Denominator">The denominator in one run if the metric is a fraction; null if it is a count.</param>
+internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<BaselineRun, int?>? Denominator)
 {
     /// <summary>
     /// A metric that is 1 if a halt lasted to the end of a run. Baselines without window metrics have it too.
@@ -60,11 +60,15 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
     }
 
     /// <summary>The count in one run; null if the run lacks the metric, or a halt hid what it counts.</summary>
-    public SafetyTally? In(BaselineRun run) => !run.Figures.TryGetValue(Metric.Name, out CensoredValue value) ? null
-        : value is { Value: 0, Censoring: not CensoringKind.None } && UnobservedZeros.Concern(Metric.Name) ? null
-        : Among is null ? new SafetyTally((int)value.Value, null)
-        : Among(run) is { } among ? new SafetyTally((int)Math.Round(value.Value * among), among)
-        : null;
+    public SafetyTally? In(BaselineRun run)
+    {
+        if (!run.Figures.TryGetValue(Metric.Name, out CensoredValue value)) return null;
+        bool isCensoredZero = value is { Value: 0, Censoring: not CensoringKind.None };
+        if (isCensoredZero && UnobservedZeros.Concern(Metric.Name)) return null;
+        if (Denominator is null) return new SafetyTally((int)value.Value, null);
+        return Denominator(run) is { } denominator
+            ? new SafetyTally((int)Math.Round(value.Value * denominator), denominator) : null;
+    }
 }
 
 /// <summary>A count, with its denominator if it has one.</summary>
@@ -132,7 +136,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
         List<SafetyMeasure> order = [.. SafetyMeasure.Concerns.SelectMany(entry => entry.InWindow.Concat(entry.InRun))];
         return
         [
-            .. ChangeTests.ChangedSets(runs).SelectMany(In)
+            .. ChangeTests.ChangedSets(runs).SelectMany(FindInSet)
                 .Select(change => change with
                 {
                     Test = tests.Find(change.Run, change.Measure.Metric),
@@ -149,28 +153,28 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     /// One set's safety changes. Uses whole-run metrics if the baseline has no divergence-window metrics, or if those
     /// miss a change.
     /// </summary>
-    private static IEnumerable<SafetyChange> In(ComparedRun[] set)
+    private static IEnumerable<SafetyChange> FindInSet(ComparedRun[] set)
     {
         // Without an upgrade, a disallowed halt is already reported as a failure of its run, so do not report it twice.
         if (set.All(run => CountedWindow.Of(run.Now!) is null)
             && set.Any(run => run.Now!.Is(RunFailureCode.ChainStopped) || run.Before!.Is(RunFailureCode.ChainStopped)))
             yield break;
         (BaselineRun Before, BaselineRun Now)[] pairs =
-            [.. set.Select(run => (Completed(run.Before!, run), Completed(run.Now!, run)))];
+            [.. set.Select(run => (WithDerivedMetrics(run.Before!, run), WithDerivedMetrics(run.Now!, run)))];
         foreach ((SafetyMeasure[] inWindow, SafetyMeasure[] inRun) in SafetyMeasure.Concerns)
         {
-            SafetyChange[] changes = [.. inWindow.Select(Totals).OfType<SafetyChange>().Where(Differs)];
+            SafetyChange[] changes = [.. inWindow.Select(SumOverSeeds).OfType<SafetyChange>().Where(Differs)];
             foreach (SafetyChange change in changes) yield return change;
-            if (inRun.Select(Totals).OfType<SafetyChange>().FirstOrDefault() is { } whole && Differs(whole)
-                && !changes.Any(change => change.IsRise == whole.IsRise)) yield return whole;
+            if (inRun.Select(SumOverSeeds).OfType<SafetyChange>().FirstOrDefault() is { } wholeRun && Differs(wholeRun)
+                && !changes.Any(change => change.IsRise == wholeRun.IsRise)) yield return wholeRun;
         }
 
-        static BaselineRun Completed(BaselineRun run, ComparedRun pair) =>
+        static BaselineRun WithDerivedMetrics(BaselineRun run, ComparedRun pair) =>
             DivergedRun.AddedTo(SafetyMeasure.WithHalt(run, pair), pair);
 
         static bool Differs(SafetyChange change) => change.Before.Rate != change.Now.Rate;
 
-        SafetyChange? Totals(SafetyMeasure measure) => pairs
+        SafetyChange? SumOverSeeds(SafetyMeasure measure) => pairs
             .Select(pair => measure.In(pair.Before) is { } before && measure.In(pair.Now) is { } now
                 ? new SafetyChange(set[0].Key, measure, before, now)
                 : null).OfType<SafetyChange>().DefaultIfEmpty()

@@ -24,7 +24,7 @@ internal sealed class ScenarioHistory
 
     /// <summary>The dates on which the scenario was checked, in order, each with what it has of the current sets.
     /// </summary>
-    private readonly (PastCheck Check, PastSet?[] Sets)[] course;
+    private readonly (PastCheck Check, PastSet?[] Sets)[] checksByDate;
 
     /// <summary>Collects a scenario's checks from the history.</summary>
     /// <param name="planned">The current runs of a scenario.</param>
@@ -36,7 +36,7 @@ internal sealed class ScenarioHistory
         PastCheck now = past.Named(Name).Last();
         PastSet[] current = [.. sets.Select(run => new PastSet(now, now.Stored.Find(run.Set.Name)!))];
         pools = [.. current.Select(past.PoolFor)];
-        course = [.. past.CourseFor(current)];
+        checksByDate = [.. past.CourseFor(current)];
         Dates = [.. pools.SelectMany(pool => pool.Dates).Distinct().Order()];
         Rates = [.. sets.Index().SelectMany(set =>
             RatesOf(set.Item, pools[set.Index], past.PoolUnderSameExpectations(current[set.Index])))];
@@ -57,7 +57,7 @@ internal sealed class ScenarioHistory
     public bool HasPool => Dates.Count > 0 || past.Named(Name).Any(check => check.Stored.HasNewSeeds);
 
     /// <summary>Whether there is a history to chart: several checks, or runs with new seeds.</summary>
-    public bool HasCourse => course.Length > 1 || HasPool;
+    public bool HasCourse => checksByDate.Length > 1 || HasPool;
 
     /// <summary>A heading that states which dates' runs are pooled, and which change excludes earlier runs.</summary>
     public string Heading => Dates switch
@@ -89,46 +89,48 @@ internal sealed class ScenarioHistory
     /// </summary>
     private string? Change => pools.Select(pool => pool.Change).Distinct().ToArray() is [var shared] ? shared : null;
 
-    /// <summary>A rate as a line under the <see cref="Heading"/>, which may have nights that this rate lacks.</summary>
+    /// <summary>A rate as a line under the <see cref="Heading"/>, which may cover dates that this rate lacks.</summary>
     public string Line(PooledRate rate) => $"set {rate.Set}: {rate.Text}"
         + (rate.Dates.Count < Dates.Count ? Invariant($"; from {rate.Dates.Count} of these nights") : "");
 
     /// <summary>A chart for each metric that is primary or has an expectation.</summary>
     public IEnumerable<MetricHistory> Charts()
     {
-        (PastCheck Check, PastSet?[] Sets)[] shown = [.. course.TakeLast(MaxChecks)];
+        (PastCheck Check, PastSet?[] Sets)[] shown = [.. checksByDate.TakeLast(MaxChecks)];
         return
             from metric in sets.SelectMany(HistoryEntry.MetricsOf).Distinct()
-            from places in Enumerable.Range(0, sets.Length).Chunk(MaxSets)
-            let some = Array.ConvertAll(places, place => sets[place].Set.Name)
+            from setIndexes in Enumerable.Range(0, sets.Length).Chunk(MaxSets)
+            let setNames = Array.ConvertAll(setIndexes, place => sets[place].Set.Name)
             let chart = MetricHistory.Of(
-                sets.Length <= MaxSets ? Name : $"{Name}, {some[0]}{(some.Length > 1 ? $" to {some[^1]}" : "")}",
-                metric, some,
+                sets.Length <= MaxSets ? Name
+                    : $"{Name}, {setNames[0]}{(setNames.Length > 1 ? $" to {setNames[^1]}" : "")}",
+                metric, setNames,
                 [
                     .. shown.Select((entry, i) => new HistoryPoint(entry.Check.Date, i == 0 ? null : ChangeBefore(i),
-                        [.. places.Index().SelectMany(place => Marks(metric, place.Index, entry.Sets[place.Item]))])),
+                        [.. setIndexes.Index()
+                            .SelectMany(place => Marks(metric, place.Index, entry.Sets[place.Item]))])),
                 ])
-            where chart.Nights.Any(night => night.Marks.Count > 0)
+            where chart.Nights.Any(point => point.Marks.Count > 0)
             select chart;
 
-        string? ChangeBefore(int night) => PastChecks.NameChange(
-            !InputsOn(night).SequenceEqual(InputsOn(night - 1)),
-            shown[night].Check.Stored.Simulator != shown[night - 1].Check.Stored.Simulator);
+        string? ChangeBefore(int point) => PastChecks.NameChange(
+            !InputsOn(point).SequenceEqual(InputsOn(point - 1)),
+            shown[point].Check.Stored.Simulator != shown[point - 1].Check.Stored.Simulator);
 
-        IEnumerable<string?> InputsOn(int night) => shown[night].Sets.Select(set => set?.Stored.RunInputs);
+        IEnumerable<string?> InputsOn(int point) => shown[point].Sets.Select(set => set?.Stored.RunInputs);
     }
 
     /// <summary>
     /// A parameter set's rates of adverse events over the pooled checks. A run that forked or violated an invariant
     /// counts as unknown for events that it did not have.
     /// </summary>
-    /// <param name="judgedAlike">The part of the pool that had the current expectations.</param>
-    private static IEnumerable<PooledRate> RatesOf(PlannedRun set, SetPool whole, SetPool judgedAlike)
+    /// <param name="withSameExpectations">The part of the pool that had the current expectations.</param>
+    private static IEnumerable<PooledRate> RatesOf(PlannedRun set, SetPool whole, SetPool withSameExpectations)
     {
-        bool expects = PoolKeys.ExpectationsFor(set).Any();
+        bool hasExpectations = PoolKeys.ExpectationsFor(set).Any();
         return
             from kind in RunEvent.All
-            let pool = kind == RunEvent.Miss ? judgedAlike : whole
+            let pool = kind == RunEvent.Miss ? withSameExpectations : whole
             let without = pool.Runs.Where(run => !run.Has(kind)).ToArray()
             let unreported = without.Count(IsBroken)
             let unjudged = without.Count(run =>
@@ -142,9 +144,11 @@ internal sealed class ScenarioHistory
                 Dates = pool.Dates,
                 Change = pool.Change,
             }
-            where rate.Runs > 0 && (rate.Count > 0 || kind == RunEvent.Halt || (kind == RunEvent.Miss && expects)
-                || (kind == RunEvent.Divergence && set.Spec.Upgrade is not null))
+            where rate.Runs > 0 && (rate.Count > 0 || IsShownAtZero(kind))
             select rate;
+
+        bool IsShownAtZero(RunEvent kind) => kind == RunEvent.Halt || (kind == RunEvent.Miss && hasExpectations)
+            || (kind == RunEvent.Divergence && set.Spec.Upgrade is not null);
 
         static bool IsBroken(HistoryEntry.Run run) => run.Has(RunEvent.Violation) || run.Has(RunEvent.Fork);
     }

@@ -11,15 +11,15 @@ internal sealed record ChangedRecordField(string Name, string? Older, string? Ne
     /// <summary>
     /// Record fields that are not compared: they identify the build or run, or derive from other fields.
     /// </summary>
-    private static readonly string[] NoFigures = ["format", "id", "build", "digest", "checkpoints", "check"];
+    private static readonly string[] IgnoredFields = ["format", "id", "build", "digest", "checkpoints", "check"];
 
     /// <summary>Record fields that are written only if their event occurred in the run.</summary>
-    private static readonly string[] Occasional =
+    private static readonly string[] OptionalFields =
         ["haltedSince_ns", "awaitedTimeout_ns", "unsealedSince_ns", "forkedSince_ns"];
 
     /// <summary>The differences between two run records, ignoring fields that the older build never writes.</summary>
     internal static IReadOnlyList<ChangedRecordField> KnownToBoth(string older, byte[] newer) =>
-        Between(older, newer, member => Occasional.Contains(member));
+        Between(older, newer, member => OptionalFields.Contains(member));
 
     public override string ToString() =>
         $"{Name}: {Older ?? "none"} in the older build, {Newer ?? "none"} in this one";
@@ -30,18 +30,18 @@ internal sealed record ChangedRecordField(string Name, string? Older, string? Ne
     {
         using JsonDocument before = JsonDocument.Parse(olderText);
         using JsonDocument after = JsonDocument.Parse(newerText);
-        return [.. In("", before.RootElement, after.RootElement)];
+        return [.. Compare("", before.RootElement, after.RootElement)];
 
-        IEnumerable<ChangedRecordField> In(string name, JsonElement? older, JsonElement? newer) =>
+        IEnumerable<ChangedRecordField> Compare(string name, JsonElement? older, JsonElement? newer) =>
             (older?.ValueKind, newer?.ValueKind) switch
             {
                 (JsonValueKind.Object, JsonValueKind.Object) => Names(older!.Value)
                     .Union(Names(newer!.Value).Where(countsIfNew))
                     .SelectMany(member =>
-                        In(Below(name, member), Member(older.Value, member), Member(newer.Value, member))),
+                        Compare(PathOf(name, member), Member(older.Value, member), Member(newer.Value, member))),
                 (JsonValueKind.Array, JsonValueKind.Array) => Enumerable
                     .Range(0, Math.Max(older!.Value.GetArrayLength(), newer!.Value.GetArrayLength()))
-                    .SelectMany(i => In(FormattableString.Invariant($"{name}[{i}]"), Item(older.Value, i),
+                    .SelectMany(i => Compare(FormattableString.Invariant($"{name}[{i}]"), Item(older.Value, i),
                         Item(newer.Value, i))).Take(1),
                 (not null, not null) when JsonElement.DeepEquals(older!.Value, newer!.Value) => [],
                 _ => [new ChangedRecordField(name, older?.GetRawText(), newer?.GetRawText())],
@@ -49,9 +49,9 @@ internal sealed record ChangedRecordField(string Name, string? Older, string? Ne
     }
 
     private static IEnumerable<string> Names(JsonElement json) =>
-        json.EnumerateObject().Select(member => member.Name).Except(NoFigures);
+        json.EnumerateObject().Select(member => member.Name).Except(IgnoredFields);
 
-    private static string Below(string name, string member) => name is "" or Metrics ? member : $"{name}.{member}";
+    private static string PathOf(string name, string member) => name is "" or Metrics ? member : $"{name}.{member}";
 
     private static JsonElement? Member(JsonElement json, string name) =>
         json.TryGetProperty(name, out JsonElement member) ? member : null;

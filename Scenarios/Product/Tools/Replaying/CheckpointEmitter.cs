@@ -27,9 +27,9 @@ internal sealed class CheckpointEmitter(PlannedRun run)
             return ExitCode.Ok;
         }
 
-        RunRecord? record = Views(mark =>
+        RunRecord? record = Views(checkpoint =>
         {
-            output.Write($"{mark}\n");
+            output.Write($"{checkpoint}\n");
             return true;
         }, cancel);
         if (record is not null) output.Write(Encoding.ASCII.GetString(RecordText.Write(record)));
@@ -37,22 +37,23 @@ internal sealed class CheckpointEmitter(PlannedRun run)
     }
 
     /// <summary>Simulates the run, with a checkpoint at each new highest view and at the end.</summary>
-    /// <param name="goesOn">Receives each checkpoint; returns false to stop.</param>
+    /// <param name="onCheckpoint">Receives each checkpoint; returns false to stop.</param>
     /// <returns>The run's record; null if it was stopped or violated an invariant.</returns>
-    public RunRecord? Views(Func<DigestCheckpoint, bool> goesOn, CancellationToken cancel)
+    public RunRecord? Views(Func<DigestCheckpoint, bool> onCheckpoint, CancellationToken cancel)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var observer = new RunObserver(run.Key, run.Spec, run.Scenario.WarmupViews);
-        View newest = default;
+        View highest = default;
         try
         {
             RunResult result =
-                Simulation.Run(run.Spec, [observer], TestHooks.Default with { DigestListener = Hear }, stop.Token);
-            return goesOn(new DigestCheckpoint(result.Digest, "end")) ? RunRecord.Of(run, result, observer) : null;
+                Simulation.Run(run.Spec, [observer], TestHooks.Default with { DigestListener = OnDigest }, stop.Token);
+            return onCheckpoint(new DigestCheckpoint(result.Digest, "end")) ? RunRecord.Of(run, result, observer)
+                : null;
         }
         catch (InvariantViolation broken)
         {
-            goesOn(CheckpointOf(broken));
+            onCheckpoint(CheckpointOf(broken));
             return null;
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
@@ -60,11 +61,12 @@ internal sealed class CheckpointEmitter(PlannedRun run)
             return null;
         }
 
-        void Hear(in DigestEntry entry, TraceDigest digest)
+        void OnDigest(in DigestEntry entry, TraceDigest digest)
         {
-            if (entry.What is not Notice.EnteredView { View: var view } || view <= newest) return;
-            newest = view;
-            if (!stop.IsCancellationRequested && !goesOn(new DigestCheckpoint(digest.Text, $"{view}"))) stop.Cancel();
+            if (entry.What is not Notice.EnteredView { View: var view } || view <= highest) return;
+            highest = view;
+            if (!stop.IsCancellationRequested && !onCheckpoint(new DigestCheckpoint(digest.Text, $"{view}")))
+                stop.Cancel();
         }
     }
 
@@ -76,30 +78,30 @@ internal sealed class CheckpointEmitter(PlannedRun run)
     {
         var directory = new NodeDirectory(run.Spec);
         var observer = new ViewObserver(directory, view);
-        List<DigestCheckpoint> deeds = [];
-        View newest = directory.FirstView;
+        List<DigestCheckpoint> events = [];
+        View highest = directory.FirstView;
         SimTime last = default;
         try
         {
             RunResult result =
-                Simulation.Run(run.Spec, [observer], TestHooks.Default with { DigestListener = Hear }, cancel);
-            if (newest == view) deeds.Add(new DigestCheckpoint(result.Digest, "the run ends"));
+                Simulation.Run(run.Spec, [observer], TestHooks.Default with { DigestListener = OnDigest }, cancel);
+            if (highest == view) events.Add(new DigestCheckpoint(result.Digest, "the run ends"));
         }
         catch (InvariantViolation broken)
         {
-            if (newest == view) deeds.Add(CheckpointOf(broken));
+            if (highest == view) events.Add(CheckpointOf(broken));
             observer.End(last);
         }
 
-        return new ViewStory(deeds, Explanation.Describe(observer.Facts));
+        return new ViewStory(events, Explanation.Describe(observer.Facts));
 
-        void Hear(in DigestEntry entry, TraceDigest digest)
+        void OnDigest(in DigestEntry entry, TraceDigest digest)
         {
             last = entry.At;
-            View before = newest;
-            if (entry.What is Notice.EnteredView { View: var entered }) newest = View.Max(newest, entered);
-            if (before == view || (newest == view && before < view))
-                deeds.Add(new DigestCheckpoint(digest.Text,
+            View before = highest;
+            if (entry.What is Notice.EnteredView { View: var entered }) highest = View.Max(highest, entered);
+            if (before == view || (highest == view && before < view))
+                events.Add(new DigestCheckpoint(digest.Text,
                     $"{TimeText.Absolute(entry.At)}  {DigestEntryText.Describe(entry, directory)}"));
         }
     }
@@ -126,7 +128,8 @@ internal readonly record struct DigestCheckpoint(string Digest, string Name)
 internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> DigestEntries, IReadOnlyList<string> Sentences)
 {
     /// <summary>The serialized form: the events, an empty line, the explanation.</summary>
-    public IEnumerable<string> Lines => [.. DigestEntries.Select(deed => deed.ToString()), "", .. Sentences];
+    public IEnumerable<string> Lines =>
+        [.. DigestEntries.Select(checkpoint => checkpoint.ToString()), "", .. Sentences];
 
     /// <summary>Parses the output of <c>Lines</c>.</summary>
     public static ViewStory Of(IReadOnlyList<string> lines)
@@ -139,17 +142,17 @@ internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> DigestEntries, 
     public IEnumerable<string> Since(ViewStory older)
     {
         // A digest covers only earlier events, so the first differing event may be at the last matching checkpoint.
-        int same = older.DigestEntries.Zip(DigestEntries)
+        int matching = older.DigestEntries.Zip(DigestEntries)
             .TakeWhile(pair => pair.First.Digest == pair.Second.Digest).Count();
-        int first = Math.Max(same - 1, 0);
-        int named = first;
-        while (named < older.DigestEntries.Count && named < DigestEntries.Count
-            && older.DigestEntries[named].Name == DigestEntries[named].Name)
-            named++;
-        if (named < older.DigestEntries.Count && named < DigestEntries.Count)
+        int first = Math.Max(matching - 1, 0);
+        int firstNamedDifferently = first;
+        while (firstNamedDifferently < older.DigestEntries.Count && firstNamedDifferently < DigestEntries.Count
+            && older.DigestEntries[firstNamedDifferently].Name == DigestEntries[firstNamedDifferently].Name)
+            firstNamedDifferently++;
+        if (firstNamedDifferently < older.DigestEntries.Count && firstNamedDifferently < DigestEntries.Count)
         {
-            yield return $"older build:  {older.DigestEntries[named].Name}";
-            yield return $"this build:   {DigestEntries[named].Name}";
+            yield return $"older build:  {older.DigestEntries[firstNamedDifferently].Name}";
+            yield return $"this build:   {DigestEntries[firstNamedDifferently].Name}";
         }
         else
             yield return $"same event, different content:  {DigestEntries[first].Name}";
@@ -169,7 +172,7 @@ internal static class LineDifference
     /// <summary>The lines of both in order: '-' marks those of the older text only, '+' those of the newer.</summary>
     public static IEnumerable<string> Compare(IReadOnlyList<string> older, IReadOnlyList<string> newer)
     {
-        int[,] shared = Shared(older, newer);
+        int[,] shared = ComputeCommonLengths(older, newer);
         int i = 0;
         int j = 0;
         while (i < older.Count || j < newer.Count)
@@ -187,7 +190,7 @@ internal static class LineDifference
     }
 
     /// <summary>The longest common subsequence's length for each pair of suffixes.</summary>
-    private static int[,] Shared(IReadOnlyList<string> older, IReadOnlyList<string> newer)
+    private static int[,] ComputeCommonLengths(IReadOnlyList<string> older, IReadOnlyList<string> newer)
     {
         int[,] shared = new int[older.Count + 1, newer.Count + 1];
         for (int i = older.Count - 1; i >= 0; i--)

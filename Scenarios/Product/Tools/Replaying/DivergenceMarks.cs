@@ -14,7 +14,7 @@ internal sealed class DivergenceMarks : IProbe
     private readonly RunSpec spec;
     private readonly ViewRange range;
     private readonly DivergenceObserver? observer;
-    private readonly Queue<DivergenceCase> due = new();
+    private readonly Queue<DivergenceCase> pending = new();
     private readonly List<(View View, DivergenceCase Case)> marks = [];
     private readonly string? node;
     private DivergenceLog? log;
@@ -31,7 +31,7 @@ internal sealed class DivergenceMarks : IProbe
         {
             Diverged = nodeCase =>
             {
-                if (IsReported(nodeCase)) due.Enqueue(nodeCase);
+                if (IsReported(nodeCase)) pending.Enqueue(nodeCase);
             },
         };
         if (!spec.Upgrade.HasNetworkReference) return;
@@ -45,11 +45,9 @@ internal sealed class DivergenceMarks : IProbe
     {
         if (entry.Notice is Notice.EnteredView { View: var entered }) highest = View.Max(highest, entered);
         observer?.On(in entry);
-        while (due.TryPeek(out DivergenceCase? nodeCase) && (observer is not null || nodeCase.Divergence!.At < entry.At
-            || (nodeCase.Divergence.At == entry.At
-                && nodeCase.Node == spec.Nodes[entry.Node.Index].Name)))
+        while (pending.TryPeek(out DivergenceCase? nodeCase) && IsDue(nodeCase, entry))
         {
-            marks.Add((highest, due.Dequeue()));
+            marks.Add((highest, pending.Dequeue()));
             if (range.Contains(highest)) RunTimeline.Write(text, nodeCase.Divergence!.At, highest, Line(nodeCase));
         }
     }
@@ -79,6 +77,12 @@ internal sealed class DivergenceMarks : IProbe
         foreach ((View view, DivergenceCase nodeCase) in marks)
             RunTimeline.Write(text, nodeCase.Divergence!.At, view, Line(nodeCase));
     }
+
+    /// <summary>A divergence found during the replay is due at once. One from the earlier run waits until the replay
+    /// reaches its time and node.</summary>
+    private bool IsDue(DivergenceCase nodeCase, in TraceEvent entry) => observer is not null
+        || nodeCase.Divergence!.At < entry.At
+        || (nodeCase.Divergence.At == entry.At && nodeCase.Node == spec.Nodes[entry.Node.Index].Name);
 
     private static string Line(DivergenceCase nodeCase) => FormattableString.Invariant(
         $"DIVERGED {nodeCase.Node}: first incorrect result at height {nodeCase.Divergence!.Height} ")

@@ -14,7 +14,8 @@ internal sealed record ActivationConflict(string Reason, bool Blocks = false)
     public string Text => $"{(Blocks ? "Do not begin" : "Conflict")}: {Reason}";
 }
 
-/// <summary>Applies a plan to a snapshot by the simulator's rules, and words what stands in its way.</summary>
+/// <summary>Applies a plan to a snapshot by the simulator's rules, and describes each conflict, such as a version
+/// boundary that would stop the new build.</summary>
 internal sealed class ActivationConflicts
 {
     private const string SealingHalts = "and sealing halts unless two others remain";
@@ -41,10 +42,11 @@ internal sealed class ActivationConflicts
 
     /// <summary>All conflicts, those that block the plan first; none without a snapshot.</summary>
     public static IReadOnlyList<ActivationConflict> FindAll(RunbookRequest request) => request.Versions is { } snapshot
-        ? [.. new ActivationConflicts(request, snapshot).All().OrderByDescending(conflict => conflict.Blocks)]
+        ? [.. new ActivationConflicts(request, snapshot).FindConflicts()
+            .OrderByDescending(conflict => conflict.Blocks)]
         : [];
 
-    private IEnumerable<ActivationConflict> All()
+    private IEnumerable<ActivationConflict> FindConflicts()
     {
         SemanticVersion[] installed = [.. Executors.Except(plan.KeptNewer.Select(kept => kept.Node))
             .Select(node => BuildOf(node, request.Inventory.To))];
@@ -54,21 +56,21 @@ internal sealed class ActivationConflicts
             .Select(node => BuildOf(node, request.Inventory.Current(node))), .. reverted];
 
         // Nodes that revert are meant to stop at a boundary that lies ahead.
-        Stop? ofPlan = StopOf(installed.Concat(reverted.Where(build => StopOf(build) is { BlocksAhead: null })).Min()
-            ?? request.Inventory.To);
-        IEnumerable<Stop> ofCurrent = current.Order().Select(StopOf).OfType<Stop>().DistinctBy(stop => stop.Height)
-            .Where(stop => stop.Height != ofPlan?.Height);
+        Stop? plannedStop = FindStop(installed
+            .Concat(reverted.Where(build => FindStop(build) is { BlocksAhead: null })).Min() ?? request.Inventory.To);
+        IEnumerable<Stop> currentStops = current.Order().Select(FindStop).OfType<Stop>().DistinctBy(stop => stop.Height)
+            .Where(stop => stop.Height != plannedStop?.Height);
         ActivationConflict?[] found =
         [
-            ofPlan is null ? null : OfInstalledBuild(ofPlan, isOnExecutors: installed.Length > 0),
-            planned is null ? null : OfPlannedBoundary(planned),
-            .. ofCurrent.Select(OfCurrentBuild),
-            snapshot.Pending is { } upgrade ? OfPendingVersion(upgrade) : null,
+            plannedStop is null ? null : CheckInstalledBuild(plannedStop, isOnExecutors: installed.Length > 0),
+            planned is null ? null : CheckPlannedBoundary(planned),
+            .. currentStops.Select(CheckCurrentBuild),
+            snapshot.Pending is { } upgrade ? CheckPendingVersion(upgrade) : null,
         ];
         return found.OfType<ActivationConflict>();
     }
 
-    private ActivationConflict OfInstalledBuild(Stop stop, bool isOnExecutors)
+    private ActivationConflict CheckInstalledBuild(Stop stop, bool isOnExecutors)
     {
         string fact = stop.Fact;
         if (request.Strategy is BySpork)
@@ -81,7 +83,7 @@ internal sealed class ActivationConflicts
             + "that height is still ahead, and another upgrade or governance will resolve this in time.");
     }
 
-    private ActivationConflict? OfPlannedBoundary(PlannedBoundary boundary)
+    private ActivationConflict? CheckPlannedBoundary(PlannedBoundary boundary)
     {
         string height = boundary.IsEstimated
             ? Invariant($"about height {boundary.Height.Value}, which follows from --at,")
@@ -102,7 +104,7 @@ internal sealed class ActivationConflicts
         return null;
     }
 
-    private ActivationConflict? OfCurrentBuild(Stop stop)
+    private ActivationConflict? CheckCurrentBuild(Stop stop)
     {
         if (stop.Height >= planned?.Height) return null;
         string fact = $"The current build {stop.Fact}";
@@ -123,7 +125,7 @@ internal sealed class ActivationConflicts
                 + "diverge. Use --strategy hcu for that height, or have governance delete the boundary.");
     }
 
-    private ActivationConflict OfPendingVersion(VersionUpgrade upgrade)
+    private ActivationConflict CheckPendingVersion(VersionUpgrade upgrade)
     {
         ulong views = upgrade.ActivationView.Value - snapshot.View;
         string fact = Invariant($"Protocol version {upgrade.Version} is already set to activate at view ")
@@ -140,7 +142,7 @@ internal sealed class ActivationConflicts
         NodeImage.Reported(version, request.Inventory.FlavourOf(node));
 
     /// <summary>Where an execution node with a build stops; null if it does not.</summary>
-    private Stop? StopOf(SemanticVersion build)
+    private Stop? FindStop(SemanticVersion build)
     {
         if (new StopControl(build).StopHeightIn(beacon) is not { } height) return null;
         string required = beacon.Boundaries.First(boundary => boundary.Height == height).Version;

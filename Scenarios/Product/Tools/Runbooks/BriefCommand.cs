@@ -35,79 +35,81 @@ internal sealed class BriefCommand(
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Run(string command, CancellationToken cancel)
     {
-        RunbookRequest order = requested;
-        string name = $"{Path.GetFileNameWithoutExtension(options.File)}-{order.Strategy.Name}.yaml";
+        RunbookRequest upgrade = requested;
+        string name = $"{Path.GetFileNameWithoutExtension(options.File)}-{upgrade.Strategy.Name}.yaml";
         string file = Path.Combine(options.Out, name);
         // Open the results folder first, so that its problems are reported before anything is written.
         ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
-        string[] scripts = [.. NodeScripts.CalledBy(order).Append(NodeScripts.Compare)];
-        NewFile.Reserve([file, StudyOf(file), ProceduresOf(file)]);
+        string[] scripts = [.. NodeScripts.CalledBy(upgrade).Append(NodeScripts.Compare)];
+        NewFile.Reserve([file, StudyPathOf(file), ProceduresPathOf(file)]);
         folder.Reserve(file,
             [.. scripts, .. ((string[])[Page, DraftPage, EvidenceSheet.Page]).SelectMany(ResultsFolder.FilesOf)]);
         foreach (string script in scripts)
             folder.Write(file, script, stream => stream.Write(Encoding.UTF8.GetBytes(NodeScripts.TextOf(script))));
-        if (new BriefSheet(order, []) is { NeedsNoRuns: true } settled)
+        if (new BriefSheet(upgrade, []) is { NeedsNoRuns: true } withoutRuns)
         {
             Remove(file, DraftPage);
             Remove(file, EvidenceSheet.Page);
-            Publish(order, settled.Make(), folder, file, Page);
+            Publish(upgrade, withoutRuns.Make(), folder, file, Page);
             return ExitCode.Ok;
         }
 
-        bool compares = order is { Strategy: ByHeight, Chosen: null };
+        bool compares = upgrade is { Strategy: ByHeight, Chosen: null };
         string unfinished = HasFinishedPage(folder, file) ? DraftPage : Page;
-        Sheet draft = new BriefSheet(order with { IsTimingOpen = compares }, []).Make();
+        Sheet draft = new BriefSheet(upgrade with { IsTimingOpen = compares }, []).Make();
         progress.Write($"Draft, until the simulation has finished: {folder.Write(file, draft, unfinished)}\n");
-        string? study = WriteStudy(order, file, command);
-        Made? compared = null;
-        if (order.Strategy is ByHeight)
+        string? study = WriteStudy(upgrade, file, command);
+        FileResults? compared = null;
+        if (upgrade.Strategy is ByHeight)
         {
             progress.Write(compares ? "Comparing procedures.\n" : "Estimating the halt risk.\n");
-            order = order with
+            upgrade = upgrade with
             {
-                Comparison = new ProcedureStudy(order).Run(scenarios =>
-                    (compared = Study(ProceduresOf(file), command, scenarios, cancel))
+                Comparison = new ProcedureStudy(upgrade).Run(scenarios =>
+                    (compared = SimulateProcedures(ProceduresPathOf(file), command, scenarios, cancel))
                         is { Code: ExitCode.Ok } ? compared.Scenarios : null),
             };
-            if (order.Comparison is null) return compared!.Code;
-            progress.Write($"Simulating the chosen procedure, {order.Comparison.Best.Name}, with all nodes.\n");
+            if (upgrade.Comparison is null) return compared!.Code;
+            progress.Write($"Simulating the chosen procedure, {upgrade.Comparison.Best.Name}, with all nodes.\n");
         }
 
-        IReadOnlyList<RunbookScenario> rehearsals = order.Strategy.Rehearsals(order.Rehearsed);
-        RunbookScenario[] all = [.. rehearsals, .. EmergencyCases.Rehearsals(order.Rehearsed)];
-        Made made = Rehearse(order, file, command, all, isContinued: false, cancel);
-        if (made.Folder is null || !made.Outcomes.ContainsKey(rehearsals[0].Name)) return made.Code;
+        IReadOnlyList<RunbookScenario> rehearsals = upgrade.Strategy.Rehearsals(upgrade.Rehearsed);
+        RunbookScenario[] all = [.. rehearsals, .. EmergencyCases.Rehearsals(upgrade.Rehearsed)];
+        FileResults results = SimulatePlan(upgrade, file, command, all, isContinued: false, cancel);
+        if (results.Folder is null || !results.Outcomes.ContainsKey(rehearsals[0].Name)) return results.Code;
         RunbookResult[] outcomes =
-            [.. rehearsals.Select(scenario => made.Outcomes.GetValueOrDefault(scenario.Name)).OfType<RunbookResult>()];
+            [.. rehearsals.Select(scenario => results.Outcomes.GetValueOrDefault(scenario.Name))
+                .OfType<RunbookResult>()];
         RunbookScenario[] trials =
-            [.. FailureCause.FindAll(order, outcomes).Select(cause => cause.Trial(order)).OfType<RunbookScenario>()];
-        if (made.Code == ExitCode.Ok && trials.Length > 0)
+            [.. FailureCause.FindAll(upgrade, outcomes).Select(cause => cause.Trial(upgrade))
+                .OfType<RunbookScenario>()];
+        if (results.Code == ExitCode.Ok && trials.Length > 0)
         {
             progress.Write("Simulating the runbook's recovery steps.\n");
-            made = Rehearse(order, file, command, [.. all, .. trials], isContinued: true, cancel);
-            if (made.Folder is null) return made.Code;
+            results = SimulatePlan(upgrade, file, command, [.. all, .. trials], isContinued: true, cancel);
+            if (results.Folder is null) return results.Code;
         }
 
-        string page = made.Code is ExitCode.Interrupted or ExitCode.InputOutputFailure ? unfinished : Page;
+        string page = results.Code is ExitCode.Interrupted or ExitCode.InputOutputFailure ? unfinished : Page;
         if (page is Page) Remove(file, DraftPage);
         progress.Write("\n");
-        Publish(order, new BriefSheet(order, outcomes).Make(), made.Folder, file, page);
+        Publish(upgrade, new BriefSheet(upgrade, outcomes).Make(), results.Folder, file, page);
         if (page is Page)
         {
-            Sheet evidence = new EvidenceSheet(order, outcomes, made.Outcomes).Make();
-            output.Write($"Results and assumptions: {made.Folder.Write(file, evidence, EvidenceSheet.Page)}\n");
+            Sheet evidence = new EvidenceSheet(upgrade, outcomes, results.Outcomes).Make();
+            output.Write($"Results and assumptions: {results.Folder.Write(file, evidence, EvidenceSheet.Page)}\n");
         }
 
-        output.Write($"Simulation report: {made.Page}\nScenarios: {file}\n");
+        output.Write($"Simulation report: {results.Page}\nScenarios: {file}\n");
         if (compared is not null)
             output.Write($"{(compares ? "Comparison of procedures" : "Halt risk")}: {compared.Page}\n");
         if (study is not null) output.Write($"The execution nodes' plan as a study: {study}\n");
-        return made.Code;
+        return results.Code;
     }
 
-    private static string StudyOf(string file) => $"{Path.ChangeExtension(file, null)}-study.yaml";
+    private static string StudyPathOf(string file) => $"{Path.ChangeExtension(file, null)}-study.yaml";
 
-    private static string ProceduresOf(string file) => $"{Path.ChangeExtension(file, null)}-procedures.yaml";
+    private static string ProceduresPathOf(string file) => $"{Path.ChangeExtension(file, null)}-procedures.yaml";
 
     private void Remove(string file, string page) =>
         ResultsFolder.Remove(options.Out, file, ResultsFolder.FilesOf(page));
@@ -143,7 +145,7 @@ internal sealed class BriefCommand(
     private static string? WriteStudy(RunbookRequest request, string file, string command)
     {
         if (NodeByNode.TimesOf(request) is not { } times) return null;
-        string study = StudyOf(file), text = RollingStudy.FileOf(request, times, command);
+        string study = StudyPathOf(file), text = RollingStudy.FileOf(request, times, command);
         NewFile.ReplaceText(study, text);
         return study;
     }
@@ -152,17 +154,17 @@ internal sealed class BriefCommand(
         Path.Combine(folder.FolderOf(file), $"{Page}.html") is var path && File.Exists(path)
         && !File.ReadAllText(path).Contains(BriefSheet.Draft);
 
-    private Made Rehearse(RunbookRequest request, string file, string command, IReadOnlyList<RunbookScenario> scenarios,
-        bool isContinued, CancellationToken cancel)
+    private FileResults SimulatePlan(RunbookRequest request, string file, string command,
+        IReadOnlyList<RunbookScenario> scenarios, bool isContinued, CancellationToken cancel)
     {
         string nodes = Path.GetRelativePath(options.Out, options.File).Replace('\\', '/');
-        Made made = Make(options with { File = file }, RunbookScenario.FileOf(request, command, nodes, scenarios),
-            isContinued, cancel);
-        return made with
+        FileResults results = WriteAndSimulate(options with { File = file },
+            RunbookScenario.FileOf(request, command, nodes, scenarios), isContinued, cancel);
+        return results with
         {
-            Outcomes = made.Scenarios.ToDictionary(done => done.Result.Scenario, done => new RunbookResult(
-                    scenarios.First(scenario => scenario.Name == done.Result.Scenario),
-                    done.Runs)),
+            Outcomes = results.Scenarios.ToDictionary(outcome => outcome.Result.Scenario, outcome => new RunbookResult(
+                    scenarios.First(scenario => scenario.Name == outcome.Result.Scenario),
+                    outcome.Runs)),
         };
     }
 
@@ -170,29 +172,30 @@ internal sealed class BriefCommand(
     /// Writes and simulates the scenarios that compare HCU procedures. Notes on the run plan are suppressed: they
     /// advise edits, and the user did not write this file.
     /// </summary>
-    private Made Study(string file, string command, IReadOnlyList<YamlMapping> scenarios, CancellationToken cancel) =>
-        Make(options with { File = file, PrintsCost = false },
+    private FileResults SimulateProcedures(string file, string command, IReadOnlyList<YamlMapping> scenarios,
+        CancellationToken cancel) =>
+        WriteAndSimulate(options with { File = file, PrintsCost = false },
             BlockText.OfCommand(command, RunbookScenario.Advice, scenarios, StudyFormat.Key.Key, "sets", "upgrade",
                 "images", "rollouts"), isContinued: true, cancel);
 
     /// <summary>Writes a scenario file, and simulates and evaluates it as <c>run</c> does.</summary>
-    private Made Make(RunOptions options, string text, bool isContinued, CancellationToken cancel)
+    private FileResults WriteAndSimulate(RunOptions options, string text, bool isContinued, CancellationToken cancel)
     {
         NewFile.ReplaceText(options.File, text);
-        List<ScenarioOutcome> results = [];
+        List<ScenarioOutcome> evaluated = [];
         Batch batch = new(ScenarioFile.Load(options.File), options, progress, error, columns)
         {
             // The HTML report is secondary to the runbook, so its path is printed later.
             PrintsPage = false,
             IsContinued = isContinued,
         };
-        foreach (ScenarioOutcome outcome in batch.Simulate(batch.Plan, cancel).Select(on => Evaluator.Evaluate(on)))
+        foreach (ScenarioOutcome outcome in batch.Simulate(batch.Plan, cancel).Select(runs => Evaluator.Evaluate(runs)))
         {
-            results.Add(outcome);
+            evaluated.Add(outcome);
             batch.Page.Add(outcome);
         }
 
-        return new Made(batch.Finish(), results, results.Count > 0 ? batch.Folder : null, batch.PageFile);
+        return new FileResults(batch.Finish(), evaluated, evaluated.Count > 0 ? batch.Folder : null, batch.PageFile);
     }
 
     /// <summary>The results of a scenario file.</summary>
@@ -200,7 +203,7 @@ internal sealed class BriefCommand(
     /// <param name="Scenarios">The scenarios that have runs.</param>
     /// <param name="Folder">Where results go; null if there are none.</param>
     /// <param name="Page">The path of the HTML report.</param>
-    private sealed record Made(int Code, IReadOnlyList<ScenarioOutcome> Scenarios, ResultsFolder? Folder,
+    private sealed record FileResults(int Code, IReadOnlyList<ScenarioOutcome> Scenarios, ResultsFolder? Folder,
         string? Page)
     {
         /// <summary>The runs of each simulated scenario, by scenario name.</summary>

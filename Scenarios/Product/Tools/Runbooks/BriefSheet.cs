@@ -25,14 +25,15 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
 
     public Sheet Make()
     {
-        Sheet sheet = new(TitleOf(request), verdict.Text, [], [.. Fleet(plan), .. request.Epoch?.Notes ?? []])
+        Sheet sheet = new(TitleOf(request), verdict.Text, [],
+            [.. DescribeVersions(plan), .. request.Epoch?.Notes ?? []])
         {
             Caution = NodeScripts.Caution,
         };
         if (verdict.IsBlocked) return sheet;
         sheet = sheet with { Facts = [.. Facts()] };
         if (plan.Steps.Count == 0)
-            return sheet with { Summary = [.. StopText.OfRepairs(request)], Parts = [.. PartsOfLastDay()] };
+            return sheet with { Summary = [.. StopText.OfRepairs(request)], Parts = [.. PartsAfterRollout()] };
         string source = outcomes.Count == 0
             ? "If the simulation was interrupted, repeat the command; finished runs are kept."
             : $"Written by {Build.Name}. The simulation's results and assumptions are in {EvidenceSheet.Page}.html.";
@@ -44,12 +45,12 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
             + (request.At is { } at ? FormattableString.Invariant($" on {at:yyyy-MM-dd HH:mm} UTC") : "");
 
     /// <summary>Whether a rolling plan fits its window, and which bugs it finds; empty for other plans.</summary>
-    public static IEnumerable<(string Name, string Text)> Reach(RunbookRequest request) =>
+    public static IEnumerable<(string Name, string Text)> DescribeCoverage(RunbookRequest request) =>
         RestartText.Overrun(request)
-            .Concat(NodeByNode.TimesOf(request) is { } times ? RollingText.Reach(request, times) : []);
+            .Concat(NodeByNode.TimesOf(request) is { } times ? RollingText.DescribeCoverage(request, times) : []);
 
     /// <summary>Summarizes the versions that were read from the node list.</summary>
-    private static IEnumerable<string> Fleet(FleetSchedule plan)
+    private static IEnumerable<string> DescribeVersions(FleetSchedule plan)
     {
         Inventory inventory = plan.Inventory;
         yield return "Current versions: " + string.Join(", ", inventory.Nodes.Select(inventory.Current).Order()
@@ -68,7 +69,7 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
     private IEnumerable<(string, string)> Summary()
     {
         yield return ("Plan", request.Strategy.Introduce(request));
-        foreach ((string, string) line in Reach(request)) yield return line;
+        foreach ((string, string) line in DescribeCoverage(request)) yield return line;
         if (outcomes.Count > 0)
             yield return (Headlines.Downtime, Headlines.DowntimeOf(request, outcomes, verdict.Risk?.Chance ?? 0));
         if (new RunSections(request, outcomes).UnderBugs is { Length: > 0 } bugs) yield return ("With a bug", bugs);
@@ -121,23 +122,24 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
 
     /// <summary>The sections once no node is left to upgrade. A repair still needs its tool, and restarts nodes.
     /// </summary>
-    private SheetPart[] PartsOfLastDay() => !request.HasNodeSteps ? Activation() :
+    private SheetPart[] PartsAfterRollout() => !request.HasNodeSteps ? Activation() :
     [
         CommonSteps.Preparation(request), .. Activation(), CommonSteps.AfterRestart(request), NodeScripts.Answers,
         .. StallSteps.Parts(request, outcomes),
     ];
 
-    /// <summary>The table of duties. Many operators' rows get a second one.</summary>
+    /// <summary>The table of duties. If the operators' rows are too many, they go into a second table.</summary>
     private SheetPart[] DutyTables()
     {
-        IReadOnlyList<IReadOnlyList<string>> table = Duties.List(request), ownTable = [.. table.Skip(Duties.Heads)];
+        IReadOnlyList<IReadOnlyList<string>> table = Duties.List(request), operatorRows = [.. table.Skip(Duties.Heads)];
         SheetPart whole = new("Who does what?", "") { Table = table, Heads = Duties.Heads };
-        if (ownTable.Count <= MaxRows && ownTable.Sum(row => row.Sum(cell => cell.Length)) <= MaxRows * MaxPerRow)
+        if (operatorRows.Count <= MaxRows
+            && operatorRows.Sum(row => row.Sum(cell => cell.Length)) <= MaxRows * MaxPerRow)
             return [whole];
         return
         [
             whole with { Table = [["", .. table[0].Skip(1)], .. table.Take(1..Duties.Heads)] },
-            new("Which nodes are yours?", "") { Table = [table[0], .. ownTable], IsOnNewSheet = true },
+            new("Which nodes are yours?", "") { Table = [table[0], .. operatorRows], IsOnNewSheet = true },
         ];
     }
 

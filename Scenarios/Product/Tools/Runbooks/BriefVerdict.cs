@@ -4,7 +4,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>What opens a runbook, its evidence and the terminal's output.</summary>
+/// <summary>The verdict on an upgrade plan: any conflicts and warnings, and whether the network will halt. It opens the
+/// runbook, the evidence page and the terminal's output.</summary>
 /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first; empty until they finish.</param>
 internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes)
 {
@@ -51,7 +52,7 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
             + $"strikes"
         : FirstAnswer.AsPlanned;
 
-    private string Simulated => Risk?.Text ?? (request.Factor == 1
+    private string SimulatedAnswer => Risk?.Text ?? (request.Factor == 1
         ? new FirstAnswer(Planned, request.Strategy is BySpork, checks.Fatal) { Condition = Condition }.Text
         : new LongAnswer(request, Planned, checks).Text);
 
@@ -68,8 +69,8 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
         if (outcomes.Count == 0) return [[restarts], [BriefSheet.Draft, fatal, premise]];
         if (conflicts.Count > 0)
             return [["The simulation leaves out what the snapshot has scheduled.", restarts, Warning, fatal, premise]];
-        if (premise is "") return [[restarts, Warning], [MayHalt, Simulated]];
+        if (premise is "") return [[restarts, Warning], [MayHalt, SimulatedAnswer]];
         return [[restarts, Warning],
-            [MayHalt, "That depends on the build.", premise, "If it passes that check:", Simulated]];
+            [MayHalt, "That depends on the build.", premise, "If it passes that check:", SimulatedAnswer]];
     }
 }

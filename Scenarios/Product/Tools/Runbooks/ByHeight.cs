@@ -17,25 +17,25 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     public const double Sensitivity = 0.0001;
 
     /// <summary>The downtime of a restart by script.</summary>
-    private static readonly SimDuration Quick = SimDuration.FromSeconds(10);
+    private static readonly SimDuration ScriptedDowntime = SimDuration.FromSeconds(10);
 
     /// <summary>The <c>operators</c> section for restarts by script.</summary>
-    internal static readonly YamlMapping Scripts = Mapping(("swap-delay", "0s"), ("downtime", Quick));
+    internal static readonly YamlMapping Scripts = Mapping(("swap-delay", "0s"), ("downtime", ScriptedDowntime));
 
     /// <summary>The delay of scripts that read the height from Prometheus instead of the node.</summary>
-    private static readonly SimDuration Late = SimDuration.FromSeconds(20);
+    private static readonly SimDuration ScriptDelay = SimDuration.FromSeconds(20);
 
     /// <summary>
     /// How many blocks before the height governance must send a change: the version beacon contract's usual freeze
     /// period, plus 100 for the transaction to reach a block.
     /// </summary>
-    internal const long Frozen = (long)Contracts.ContractsSpec.DefaultFreezePeriod + 100;
+    internal const long FreezeLead = (long)Contracts.ContractsSpec.DefaultFreezePeriod + 100;
 
     /// <summary>The earliest simulated time at which a node reverts to the previous version.</summary>
-    private static readonly SimDuration Now = SimDuration.FromSeconds(10);
+    private static readonly SimDuration EarliestRevert = SimDuration.FromSeconds(10);
 
     /// <summary>When governance changes the boundary in the variants that do so: once it is sealed.</summary>
-    private static readonly SimDuration Changed = SimDuration.FromSeconds(35);
+    private static readonly SimDuration BoundaryChangeAt = SimDuration.FromSeconds(35);
 
     private static readonly SimDuration Postponement = SimDuration.FromSeconds(60);
 
@@ -61,13 +61,13 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     public override double ChunksRefused => Sensitivity;
 
     public override SimDuration MomentIn(RunbookRequest request) =>
-        SimDuration.Max(Start + Half(request), Now - PlanFor(request).Steps[0].From);
+        SimDuration.Max(Start + HalfPeriod(request), EarliestRevert - PlanFor(request).Steps[0].From);
 
     public override IReadOnlyList<RestartWindow> Duties(RunbookRequest request) =>
     [
         new RestartWindow(Role.Execution, SimDuration.Zero, SimDuration.Zero),
         new RestartWindow(Role.Verification, SimDuration.Zero - request.Timing.Before, request.Timing.After),
-        new RestartWindow(Role.Access, SimDuration.Zero, Half(request)),
+        new RestartWindow(Role.Access, SimDuration.Zero, HalfPeriod(request)),
     ];
 
     internal override StrategyRunbook For(Inventory inventory) =>
@@ -85,7 +85,7 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
             throw new ScenarioException($"{inventory.File}: {inventory.To} is a downgrade from {inventory.Replaced}, "
                 + "and a version boundary stops only nodes that are too old; use --strategy rolling or spork");
         SemanticVersion previous = PreviousOf(inventory, Role.Execution, Role.Verification) ?? inventory.CommonVersion;
-        PlanStep[] reverts = EarlyNodes.Reverts(request, previous, SimDuration.Zero - Half(request));
+        PlanStep[] reverts = EarlyNodes.Reverts(request, previous, SimDuration.Zero - HalfPeriod(request));
         IEnumerable<NodeSpec> early = reverts.SelectMany(step => step.Nodes);
         return new FleetSchedule(inventory, previous,
         [
@@ -95,11 +95,12 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
             .. Restarts(request, inventory.NodesOf(Role.Verification).Intersect([.. inventory.Older, .. early]),
                     SimDuration.Zero - request.Timing.Before, request.Timing.After)
                 .Select(step => request.Timing.IsScripted ? step with { Limits = [], IsScripted = true } : step),
-            .. InBatches(request, inventory.Older.Where(node => node.Role == Role.Access), Half(request), Quick),
+            .. InBatches(request, inventory.Older.Where(node => node.Role == Role.Access), HalfPeriod(request),
+                ScriptedDowntime),
         ])
         {
             Boundary = BoundaryOf(inventory, previous),
-            Downtime = Quick,
+            Downtime = ScriptedDowntime,
         };
     }
 
@@ -127,12 +128,12 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
                 : previous;
             return [before, NodeImage.Reported(before, inventory.FlavourOf(node))];
         }).Max()!;
-        SemanticVersion needed = OldestNew(executors),
-            wide = OldestNew([.. executors, .. inventory.NodesOf(Role.Access)]);
-        return wide.CompareTo(newestOld) > 0 ? wide
-            : needed.CompareTo(newestOld) > 0 ? needed
+        SemanticVersion required = OldestNew(executors),
+            withAccess = OldestNew([.. executors, .. inventory.NodesOf(Role.Access)]);
+        return withAccess.CompareTo(newestOld) > 0 ? withAccess
+            : required.CompareTo(newestOld) > 0 ? required
             : throw new ScenarioException($"{inventory.File}: no version boundary stops {newestOld} and admits "
-                + $"{needed}, because flow-go compares a build suffix as a pre-release; upgrade to a higher patch "
+                + $"{required}, because flow-go compares a build suffix as a pre-release; upgrade to a higher patch "
                 + "version");
 
         SemanticVersion OldestNew(NodeSpec[] nodes) => nodes
@@ -141,7 +142,7 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
 
     public override IReadOnlyList<OperatorTask> Day(RunbookRequest request)
     {
-        const string Open = "To be determined by the simulation";
+        const string Pending = "To be determined by the simulation";
         IReadOnlyList<PlanStep> steps = PlanFor(request).Steps;
         string height = request.Height is { } known ? FormattableString.Invariant($"height {known}") : "the height";
         int batches = steps.Count(step => step is { Kind: StepKind.Revert, Roles: [Role.Execution] });
@@ -160,10 +161,10 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
                 $"On the coordinator's signal, after {height}{Expected(step)}", NodeScripts.Passed),
             (StepKind.AtHeight, _) => OperatorTask.Of(step, "Execution nodes",
                 $"Keep {old}, also across restarts, until the node stops at the height. Then start {step.Version}.",
-                request.IsTimingOpen ? Open : $"At {height}{Expected(step)}", NodeScripts.Passed),
+                request.IsTimingOpen ? Pending : $"At {height}{Expected(step)}", NodeScripts.Passed),
             (_, var role) => OperatorTask.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes",
                 $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.{RestartText.Limits(step)}",
-                role == Role.Verification && request.IsTimingOpen ? Open
+                role == Role.Verification && request.IsTimingOpen ? Pending
                     : step.IsScripted ? $"Within {Words.Time(step.Until - step.From)} after "
                         + (request.Timing.Drains ? $"the block before {height} is sealed"
                             : $"the node finalizes {Trigger(request)}") + Expected(step)
@@ -193,10 +194,10 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     /// <remarks>The contract counts blocks, so the time is only an estimate.</remarks>
     public override string CallOff(RunbookRequest request)
     {
-        var lead = SimDuration.FromSeconds((long)request.Lengths.SecondsOf(Frozen));
+        var lead = SimDuration.FromSeconds((long)request.Lengths.SecondsOf(FreezeLead));
         string deadline = request.Height is { } known
-            ? FormattableString.Invariant($"height {Math.Max(1, known - Frozen)}")
-            : FormattableString.Invariant($"{Frozen:N0} blocks before the height");
+            ? FormattableString.Invariant($"height {Math.Max(1, known - FreezeLead)}")
+            : FormattableString.Invariant($"{FreezeLead:N0} blocks before the height");
         string time = request is { At: null, Height: null } ? Words.Time(lead)
             : request.Clock.Time(SimDuration.Zero - lead);
         return $"Governance only, until {deadline} (about {time}). Do not cancel during a sealing stall.";
@@ -218,13 +219,13 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
             Rollouts = RolloutsOf(request, height),
             // Publish the release after nodes have reverted: a node ignores a release that is older than its last
             // rollout.
-            ReleaseAt = plan.Nodes(StepKind.Revert).Any() ? height - Half(request) : SimDuration.Zero,
+            ReleaseAt = plan.Nodes(StepKind.Revert).Any() ? height - HalfPeriod(request) : SimDuration.Zero,
         };
-        if (request.Timing.Drains) upgrade = Drained();
+        if (request.Timing.Drains) upgrade = WithDrain();
         // Spread restarts have begun before this backlog forms, so it is too late for a drain.
-        bool switches = request.Timing is { IsScripted: true, Drains: false };
+        bool switchesToDrain = request.Timing is { IsScripted: true, Drains: false };
         var planned = RunbookScenario.AsPlanned(upgrade,
-            height + SimDuration.Max(Half(request), plan.End) + plan.Overrun + Rest);
+            height + SimDuration.Max(HalfPeriod(request), plan.End) + plan.Overrun + Rest);
         IGrouping<string, NodeSpec> largest = request.Inventory.NodesOf(Role.Execution)
             .GroupBy(node => node.Operator).OrderByDescending(group => group.Count())
             .ThenBy(group => group.Key, StringComparer.Ordinal).First();
@@ -244,7 +245,7 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
             .. WithoutThoseBehind(request, planned, height),
             SlowBlocks(planned),
             planned.Variant("too-early",
-                $"If {largest.Key} upgrades its execution nodes {Words.Time(Half(request))} too early",
+                $"If {largest.Key} upgrades its execution nodes {Words.Time(HalfPeriod(request))} too early",
                 TooEarly(request, upgrade, largest)),
             .. request.Timing.Drains ? (RunbookScenario[])
             [
@@ -257,32 +258,34 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
                 $"If {request.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
                 upgrade.WithBug("slip", 0.002, ("effect", "random-result"))),
             (planned with { Faults = List(Backlog(height)) }).Variant("backlog", "If execution is 40 s behind at the "
-                    + (switches ? "height, and the coordinator orders a drain in time" : "height"),
-                switches ? Drained(("lost-stops", request.Inventory.NodesOf(Role.Execution).Count())) : upgrade),
+                    + (switchesToDrain ? "height, and the coordinator orders a drain in time" : "height"),
+                switchesToDrain ? WithDrain(("lost-stops", request.Inventory.NodesOf(Role.Execution).Count()))
+                    : upgrade),
             .. request.Timing.Drains ?
             [
                 planned.Variant("lost-stop", "If a restart erases an execution node's stop, and every chunk changes",
-                    Drained(("lost-stops", 1)) with { New = ChangeOf(request, height, 1).Rules() }),
+                    WithDrain(("lost-stops", 1)) with { New = ChangeOf(request, height, 1).Rules() }),
                 planned.Variant("auto-upgrade", "If an execution node upgrades automatically, and every chunk changes",
-                    Drained(("auto-upgrades", 1)) with { New = ChangeOf(request, height, 1).Rules() }),
+                    WithDrain(("auto-upgrades", 1)) with { New = ChangeOf(request, height, 1).Rules() }),
                 .. WithChangedBoundary(request, planned, height),
             ] : request.Timing.IsScripted ? (RunbookScenario[])
             [
-                planned.Variant("late-scripts", $"If the scripts stop verification nodes {Words.Time(Late)} late",
+                planned.Variant("late-scripts",
+                    $"If the scripts stop verification nodes {Words.Time(ScriptDelay)} late",
                     upgrade with { Rollouts = [.. upgrade.Rollouts.Select(Delayed)] }),
             ] : [],
             planned.Variant("slow-restarts", "If a verification node takes 2 min to restart",
                 upgrade.With("operators", Scripts.With(Slow("downtime", "2m", 0.5)))),
         ];
 
-        UpgradePlan Drained(params IReadOnlyList<(string, object?)> hazards) => upgrade with
+        UpgradePlan WithDrain(params IReadOnlyList<(string, object?)> hazards) => upgrade with
         {
             Drain = Mapping([("window", VerifierTiming.Drain.After), .. hazards]),
             Rollouts = RolloutsOf(request with { Timing = VerifierTiming.Drain }, height),
         };
 
         PlannedRollout Delayed(PlannedRollout rollout) => rollout.NotBefore is { } block
-            ? rollout with { From = rollout.From + Late, NotBefore = block + ViewAt(request, Late) }
+            ? rollout with { From = rollout.From + ScriptDelay, NotBefore = block + ViewAt(request, ScriptDelay) }
             : rollout;
     }
 
@@ -292,8 +295,8 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     {
         (UpgradePlan upgrade, SimDuration later) = (planned.Upgrade, height + Postponement);
         YamlNode[] deleted =
-            [.. upgrade.Governance, Mapping(("at", Changed), ("delete-boundary", ViewAt(request, height)))];
-        YamlMapping set = Mapping(("at", Changed), ("version-boundary",
+            [.. upgrade.Governance, Mapping(("at", BoundaryChangeAt), ("delete-boundary", ViewAt(request, height)))];
+        YamlMapping set = Mapping(("at", BoundaryChangeAt), ("version-boundary",
             Mapping(("height", ViewAt(request, later)), ("version", PlanFor(request).Boundary!.ToString()))));
         yield return planned.Variant("postponed", $"If the upgrade is postponed by {Words.Time(Postponement)}",
             upgrade with { Governance = [.. deleted, set], Rollouts = RolloutsOf(request, later) }, Postponement);
@@ -310,7 +313,7 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     internal static UpgradePlan TooEarly(RunbookRequest request, UpgradePlan upgrade, IEnumerable<NodeSpec> nodes) =>
         upgrade.With(
             "mistakes", List(Mapping(("act", "swap"), ("of", UpgradePlan.Named(nodes.Select(node => node.Name))),
-            ("at", RunbookScenario.Text(request.Strategy.MomentIn(request) - Half(request))),
+            ("at", RunbookScenario.Text(request.Strategy.MomentIn(request) - HalfPeriod(request))),
             ("image", RunbookScenario.ImageOf(request.Inventory.To)))));
 
     /// <summary>
@@ -353,5 +356,5 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
 
     internal override BriefClock ClockFor(RunbookRequest request) => BriefClock.RealTime;
 
-    private static SimDuration Half(RunbookRequest request) => new(Period(request).Nanoseconds / 2);
+    private static SimDuration HalfPeriod(RunbookRequest request) => new(Period(request).Nanoseconds / 2);
 }

@@ -11,10 +11,10 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
 {
     /// <summary>How far ahead governance sets the view: flow-go's safety threshold of 1,000 views, plus time to seal
     /// the service event despite a stall of minutes.</summary>
-    private static readonly SimDuration Lead = SimDuration.FromSeconds(1_200);
+    private static readonly SimDuration ActivationLead = SimDuration.FromSeconds(1_200);
 
     /// <summary>What the scenario <c>slow-blocks</c> adds to a block's execution.</summary>
-    private static readonly SimDuration Slower = SimDuration.FromMilliseconds(400);
+    private static readonly SimDuration ExtraBlockTime = SimDuration.FromMilliseconds(400);
 
     public override IReadOnlyList<string> Assumed =>
     [
@@ -38,7 +38,7 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
         string when = request.Plan.Steps.Count == 0 ? "" : $", which is planned {request.Clock.Text(request.Plan.End)}";
         string version = request.ProtocolVersion?.ToString(CultureInfo.InvariantCulture) ?? BriefSheet.Blank;
         EpochLengths lengths = request.ChainLengths;
-        ulong ahead = Math.Max(lengths.ViewsIn((long)Lead.TotalSeconds), lengths.SafetyThreshold * 3 / 2);
+        ulong ahead = Math.Max(lengths.ViewsIn((long)ActivationLead.TotalSeconds), lengths.SafetyThreshold * 3 / 2);
         return new SheetPart("When does governance set the view?",
             $"Only after both parts of the last check{when}. If the rollout was stopped, governance sets no view.")
         {
@@ -78,16 +78,16 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
     {
         RunbookScenario planned = Activated(request, Rollout(request, RestartTimes.DefaultDowntime));
         UpgradePlan upgrade = planned.Upgrade;
-        RunbookScenario today = (planned with { Length = Lead + Rest }).Variant("today",
+        RunbookScenario today = (planned with { Length = ActivationLead + Rest }).Variant("today",
             "If governance sets the view today, and no further node is upgraded before it",
-            upgrade with { Rollouts = [], Governance = ActivatingAt(request, Lead).Governance });
+            upgrade with { Rollouts = [], Governance = ActivatingAt(request, ActivationLead).Governance });
         return
         [
             planned, .. Bugs(request, planned),
             planned.Variant("forgotten", "If 10 % of the remaining nodes are never upgraded, and nobody notices",
                 upgrade with { Rollouts = [.. upgrade.Rollouts.Select(rollout => rollout with { Never = 100_000 })] }),
             .. request.Inventory.On(request.Inventory.To).Any() ? [today] : (RunbookScenario[])[],
-            SlowBlocks(Activated(request, Rollout(request, RestartTimes.DefaultDowntime, Slower))),
+            SlowBlocks(Activated(request, Rollout(request, RestartTimes.DefaultDowntime, ExtraBlockTime))),
         ];
     }
 
@@ -112,10 +112,11 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
     /// <remarks>A scenario fixes the view in advance, so it is one that a slow rollout would still allow.</remarks>
     private RunbookScenario Activated(RunbookRequest request, RunbookScenario rollout)
     {
-        SimDuration activation = rollout.Length - Rest + Lead;
+        SimDuration activation = rollout.Length - Rest + ActivationLead;
         SimDuration lastCheck = Start + ClockFor(request).Simulated(request.Plan.End);
         UpgradePlan versions = ActivatingAt(request, activation);
-        YamlMapping held = ((YamlMapping)versions.Governance.Single()).With("at", RunbookScenario.Text(lastCheck))
+        YamlMapping afterRollouts = ((YamlMapping)versions.Governance.Single())
+            .With("at", RunbookScenario.Text(lastCheck))
             .With(GovernanceFormat.AfterRollouts.Key, true);
         return rollout with
         {
@@ -124,7 +125,7 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
                 Strategy = versions.Strategy,
                 Old = versions.Old,
                 New = versions.New,
-                Governance = [held],
+                Governance = [afterRollouts],
             },
             Length = activation + Rest,
         };

@@ -17,7 +17,7 @@ internal abstract class Cause(string name)
     public string Name => name;
 
     /// <summary>The first cause that matches a run; null if none matches.</summary>
-    public static Cause? Of(Measurement run) => All.FirstOrDefault(cause => cause.Guilty(run).Count > 0);
+    public static Cause? Of(Measurement run) => All.FirstOrDefault(cause => cause.FindResponsible(run).Count > 0);
 
     /// <summary>Whether this cause can occur under the given strategy.</summary>
     public virtual bool Threatens(StrategyRunbook strategy) => true;
@@ -25,10 +25,10 @@ internal abstract class Cause(string name)
     /// <summary>
     /// The node processes that are responsible for this cause in a run; empty if the cause did not occur.
     /// </summary>
-    public abstract IReadOnlyList<ProcessStart> Guilty(Measurement run);
+    public abstract IReadOnlyList<ProcessStart> FindResponsible(Measurement run);
 
     /// <summary>The symptom that operators see.</summary>
-    public abstract string Seen(RunbookRequest request);
+    public abstract string DescribeSymptom(RunbookRequest request);
 
     /// <summary>The recovery steps, in order.</summary>
     public abstract string Remedy(RunbookRequest request);
@@ -42,10 +42,10 @@ internal sealed class EarlyExecution() : Cause("early-execution")
 {
     public override bool Threatens(StrategyRunbook strategy) => strategy is ByHeight;
 
-    public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
+    public override IReadOnlyList<ProcessStart> FindResponsible(Measurement run) =>
         [.. run.Starts.Where(start => start is { IsManifest: true, IsExposed: true, Role: Role.Execution })];
 
-    public override string Seen(RunbookRequest request) =>
+    public override string DescribeSymptom(RunbookRequest request) =>
         $"Sealing has stalled, and execution nodes ran {request.Inventory.To} before the height.";
 
     internal override IncidentCause Diagnosis => IncidentCause.WrongVersion;
@@ -59,14 +59,14 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
 {
     /// <summary>Nodes that computed incorrect results although they always ran the right version for each block.
     /// </summary>
-    public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
+    public override IReadOnlyList<ProcessStart> FindResponsible(Measurement run) =>
     [
         .. run.Starts.GroupBy(start => start.Node)
             .Where(node => node.Any(start => start.IsManifest) && !node.Any(start => start.IsExposed))
             .Select(node => node.First(start => start.IsManifest)),
     ];
 
-    public override string Seen(RunbookRequest request) =>
+    public override string DescribeSymptom(RunbookRequest request) =>
         (request.Strategy is ByHeight ? "No execution node upgraded early" : "The nodes run the planned versions")
             + ", but a node prints DIVERGED or DISAGREES, or keeps crashing. Consensus nodes may exit with "
             + $"'{RepairSteps.Fork}'.";
@@ -88,17 +88,18 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     /// The verifiers to blame: those that rejected the lowest block that has enough rejections to halt sealing. Without
     /// such a block, all verifiers with an incorrect result.
     /// </summary>
-    public override IReadOnlyList<ProcessStart> Guilty(Measurement run)
+    public override IReadOnlyList<ProcessStart> FindResponsible(Measurement run)
     {
         if (run[MissingApproval.Kind.Name] is not > 0) return [];
-        ProcessStart[] wrong = [.. run.Starts.Where(start => start is { IsManifest: true, Role: Role.Verification })];
-        ProcessStart[][] blocks = [.. wrong.SelectMany(start => start.Wrong).Select(blocks => blocks.First)
-            .Distinct().Order().Select(height => wrong.Where(start =>
+        ProcessStart[] diverged =
+            [.. run.Starts.Where(start => start is { IsManifest: true, Role: Role.Verification })];
+        ProcessStart[][] blocks = [.. diverged.SelectMany(start => start.Wrong).Select(blocks => blocks.First)
+            .Distinct().Order().Select(height => diverged.Where(start =>
                 start.Wrong.Any(blocks => blocks.First <= height && blocks.Last >= height)).ToArray())];
-        return blocks.FirstOrDefault(refusing => refusing.Length >= Preparations.PerChunk) ?? wrong;
+        return blocks.FirstOrDefault(refusing => refusing.Length >= Preparations.PerChunk) ?? diverged;
     }
 
-    public override string Seen(RunbookRequest request) => (RepairSteps.IsRolling(request)
+    public override string DescribeSymptom(RunbookRequest request) => (RepairSteps.IsRolling(request)
         ? "The execution nodes' results agree."
         : "Sealing has stalled, no execution node upgraded early, and their results agree.")
         + $" Verification nodes report a chunk fault: their logs have {NodeScripts.FaultLines}.";
@@ -126,13 +127,13 @@ internal sealed class OutdatedNodes() : Cause("outdated-nodes")
 {
     public override bool Threatens(StrategyRunbook strategy) => strategy is ByHeight or ByProtocolVersion;
 
-    public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
+    public override IReadOnlyList<ProcessStart> FindResponsible(Measurement run) =>
     [
         .. run.Starts.GroupBy(start => start.Node).Select(node => node.Last())
             .Where(last => last.EndedBy == StopCause.Outdated),
     ];
 
-    public override string Seen(RunbookRequest request) =>
+    public override string DescribeSymptom(RunbookRequest request) =>
         "Nodes that stopped because their version is too old are still offline.";
 
     internal override IncidentCause Diagnosis => IncidentCause.OfflineNodes;
@@ -156,10 +157,10 @@ internal sealed class DivergedNode() : Cause("diverged-node")
 
     public override bool Threatens(StrategyRunbook strategy) => strategy is ByHeight;
 
-    public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
-        RunbookResult.IsStuck(run) ? [] : [.. RunbookResult.WrongOf(run).Where(start => start.IsExposed)];
+    public override IReadOnlyList<ProcessStart> FindResponsible(Measurement run) =>
+        RunbookResult.IsStuck(run) ? [] : [.. RunbookResult.DivergedIn(run).Where(start => start.IsExposed)];
 
-    public override string Seen(RunbookRequest request) =>
+    public override string DescribeSymptom(RunbookRequest request) =>
         "Sealing is live, but an execution node that ran the wrong version prints DIVERGED or keeps exiting.";
 
     public override string Remedy(RunbookRequest request) =>

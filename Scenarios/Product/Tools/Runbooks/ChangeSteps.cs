@@ -21,7 +21,7 @@ internal static class ChangeSteps
         string[] early = [.. plan.Inventory.NodesOf(Role.Verification).Except(plan.Inventory.Older)
             .Except(plan.Nodes(StepKind.Revert)).Select(node => $"{node.Name} ({node.Operator})")];
         yield return new("Change the boundary", Actor.Governance,
-            Invariant($"Delete it. For a move, also set the new one, at least {ByHeight.Frozen:N0} blocks ahead."),
+            Invariant($"Delete it. For a move, also set the new one, at least {ByHeight.FreezeLead:N0} blocks ahead."),
             null, "All of that is sealed. For a move, the coordinator sends a new runbook.", "Keep to the plan.");
         yield return new("Call off the restarts", "all operators, verification first",
             $"End {NodeScripts.Watch} and any other restart script: a restart at the old height can halt sealing. "

@@ -21,7 +21,7 @@ internal static class CommonSteps
     public const string KeyMissing = "failed to find a valid beacon key";
 
     public static SheetPart Preparation(RunbookRequest request) =>
-        new("How to prepare?", "") { Steps = [.. Before(request)] };
+        new("How to prepare?", "") { Steps = [.. PreparationSteps(request)] };
 
     public static SheetPart AfterRestart(RunbookRequest request) => new("What follows every restart?",
         "Take the first two steps whenever another step restarts a node.")
@@ -30,7 +30,8 @@ internal static class CommonSteps
         [
             new("Restore the live settings", Actor.Owner, "Skip this if the node had none.", "sh settings.sh",
                 "RESTORED.", "Repeat it once the node has started. If it still fails, call."),
-            new(Checking, Actor.Owner, $"Report the output to the coordinator.{Idle(request)}", NodeScripts.State,
+            new(Checking, Actor.Owner, $"Report the output to the coordinator.{DescribeSilentNodes(request)}",
+                NodeScripts.State,
                 "HEALTHY, with the version that you started.", WhileStarting(request.Strategy)
                     + $" If a consensus node exits with '{KeyMissing}', call, and go to '{WithoutKey}'."),
             StartWithoutKey(request.RestartRule),
@@ -48,12 +49,12 @@ internal static class CommonSteps
 
     /// <summary>A sentence on the nodes whose work the script cannot see, with a leading space; empty for none.
     /// </summary>
-    private static string Idle(RunbookRequest request)
+    private static string DescribeSilentNodes(RunbookRequest request)
     {
         bool isAlone = request.RestartRule.Count(Role.Consensus) == 1;
-        string[] idle = [.. request.Inventory.Nodes.Where(SendsNothing).Select(node => node.Name)];
-        return idle.Length == 0 ? ""
-            : $" In every check of {Words.List(idle, idle.Length)}, add '{NodeScripts.ChainOnly}' to the command: a "
+        string[] quiet = [.. request.Inventory.Nodes.Where(SendsNothing).Select(node => node.Name)];
+        return quiet.Length == 0 ? ""
+            : $" In every check of {Words.List(quiet, quiet.Length)}, add '{NodeScripts.ChainOnly}' to the command: a "
                 + $"node of weight 0{(isAlone ? ", or the only consensus node," : "")} sends no votes or approvals.";
 
         bool SendsNothing(NodeSpec node) => RestartRule.Covers(node)
@@ -71,7 +72,7 @@ internal static class CommonSteps
             + (StopText.Keys(rule) is [_, ..] keys ? $"{keys} If fewer would, it waits for that epoch." : ""),
         "Stop no other consensus node, and call governance: finalization needs the keys of about half the nodes.");
 
-    private static IEnumerable<SheetStep> Before(RunbookRequest request)
+    private static IEnumerable<SheetStep> PreparationSteps(RunbookRequest request)
     {
         if (request.Plan.Steps.Count == 0)
         {

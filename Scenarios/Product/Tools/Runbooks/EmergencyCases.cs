@@ -15,11 +15,12 @@ internal static class EmergencyCases
     /// <summary>The value of the switch. One node is enough, as the others accept seals without approvals.</summary>
     public static readonly YamlMapping OneNode = Mapping(("role", "consensus"), ("count", 1));
 
-    private const string Planned = "as-planned", Everything = "every-chunk", Early = "all-early", On = "-emergency";
+    private const string Planned = "as-planned", EveryChunk = "every-chunk", Early = "all-early",
+        EmergencySuffix = "-emergency";
 
     private static readonly (string Name, string If)[] Cases =
     [
-        (Planned, "If all goes as planned"), (Everything, "If the release changes every chunk"),
+        (Planned, "If all goes as planned"), (EveryChunk, "If the release changes every chunk"),
         (Early, "If it changes every chunk, and all execution nodes start it too early"),
     ];
 
@@ -42,12 +43,12 @@ internal static class EmergencyCases
                 { Upgrade = ByHeight.TooEarly(request, worst.Upgrade, request.Inventory.NodesOf(Role.Execution)) },
         ];
         // The extreme cases get one run each, as unsealed blocks are slow to simulate.
-        all = [.. all.Zip(Cases, (scenario, called) =>
-            scenario with { Name = called.Name, If = called.If, Seed = called.Name is Planned ? null : 1 })];
+        all = [.. all.Zip(Cases, (scenario, named) =>
+            scenario with { Name = named.Name, If = named.If, Seed = named.Name is Planned ? null : 1 })];
         return all.Skip(1).Concat(all.Where(_ => request.EmergencySealing is null).Select(scenario =>
             scenario with
             {
-                Name = scenario.Name + On,
+                Name = scenario.Name + EmergencySuffix,
                 If = $"{scenario.If}, with emergency sealing",
                 HasEmergencySealing = true
             }));
@@ -59,8 +60,8 @@ internal static class EmergencyCases
         IReadOnlyDictionary<string, RunbookResult> outcomes)
     {
         bool isOn = request.EmergencySealing is true;
-        if (outcomes.GetValueOrDefault(isOn ? Planned : Planned + On) is not { } planned
-            || outcomes.GetValueOrDefault(isOn ? Early : Early + On) is not { } early) yield break;
+        if (outcomes.GetValueOrDefault(isOn ? Planned : Planned + EmergencySuffix) is not { } planned
+            || outcomes.GetValueOrDefault(isOn ? Early : Early + EmergencySuffix) is not { } early) yield break;
         string unknown = isOn ? "" : "Mainnet may have it on; the other answers assume that it is off. ";
         yield return new SheetPart("What does emergency sealing change?", unknown
             + $"With it on one consensus node, the plan halted in {HaltRisk.Runs(planned.Halts)}. It seals rejected "
@@ -72,14 +73,14 @@ internal static class EmergencyCases
                 ["Case", "Emergency sealing", "Runs that halted", "Sealing down for (median)",
                     "Unverified seals (most in a run)", "Runs with an incorrect seal"],
                 .. from entry in Cases
-                   from ending in (string[])["", On]
-                   let outcome = outcomes.GetValueOrDefault(entry.Name + ending)
+                   from suffix in (string[])["", EmergencySuffix]
+                   let outcome = outcomes.GetValueOrDefault(entry.Name + suffix)
                    where outcome is not null
                    select (string[])
                    [
-                       entry.If, isOn || ending is On ? "on" : "off",
+                       entry.If, isOn || suffix is EmergencySuffix ? "on" : "off",
                        Invariant($"{outcome.Stuck} of {outcome.Runs.Count}"),
-                       outcome.HalfText(DivergenceMetrics.SealingLost), Invariant($"{Unverified(outcome)}"),
+                       outcome.MedianText(DivergenceMetrics.SealingLost), Invariant($"{Unverified(outcome)}"),
                        Invariant($"{outcome.Runs.Count(Harm.IncorrectSeal.IsIn)} of {outcome.Runs.Count}"),
                    ],
             ],

@@ -7,10 +7,10 @@ using FlowSim.Specs;
 namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>The schedule of the epoch in which an upgrade takes place.</summary>
-/// <param name="KeysFrom">The start of the DKG for the next epoch, UTC.</param>
-/// <param name="KeysUntil">The end of the DKG.</param>
+/// <param name="DkgStart">The start of the DKG for the next epoch, UTC.</param>
+/// <param name="DkgEnd">The end of the DKG.</param>
 /// <param name="Ends">The end of the epoch; in epoch fallback mode, its next extension.</param>
-internal sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTime Ends)
+internal sealed record EpochAhead(DateTime DkgStart, DateTime DkgEnd, DateTime Ends)
 {
     /// <summary>Whether the network is in epoch fallback mode (EFM), in which no DKG runs and the epoch is extended
     /// repeatedly.</summary>
@@ -28,20 +28,20 @@ internal sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTim
     /// </summary>
     internal YamlMapping? FirstState(DateTime begin, SimDuration length, EpochLengths lengths)
     {
-        DateTime over = begin.AddSeconds(length.TotalSeconds);
+        DateTime runEnd = begin.AddSeconds(length.TotalSeconds);
         ulong ViewsTo(DateTime time) => lengths.ViewsIn((long)(time - begin).TotalSeconds);
-        if (IsFallback) return Ends <= begin || Ends >= over ? null
+        if (IsFallback) return Ends <= begin || Ends >= runEnd ? null
             : Yaml.Mapping(("view", 0), ("final-view", ViewsTo(Ends) + lengths.SafetyThreshold), ("phase", "fallback"));
-        return KeysFrom <= begin.AddMinutes(1) || KeysFrom >= over ? null
-            : Yaml.Mapping(("view", 0), ("final-view", ViewsTo(Ends)), ("staking-ends", ViewsTo(KeysFrom)));
+        return DkgStart <= begin.AddMinutes(1) || DkgStart >= runEnd ? null
+            : Yaml.Mapping(("view", 0), ("final-view", ViewsTo(Ends)), ("staking-ends", ViewsTo(DkgStart)));
     }
 
     /// <summary>This epoch and its successors, as long as their DKG starts before the given time.</summary>
-    public IEnumerable<EpochAhead> Until(DateTime time, EpochLengths world)
+    public IEnumerable<EpochAhead> Until(DateTime time, EpochLengths profileLengths)
     {
-        EpochLengths lengths = Lengths ?? world;
+        EpochLengths lengths = Lengths ?? profileLengths;
         EpochAhead epoch = this;
-        while (epoch.KeysFrom < time)
+        while (epoch.DkgStart < time)
         {
             yield return epoch;
             epoch = Ending(epoch.Ends.AddSeconds(lengths.Seconds), lengths);
@@ -51,16 +51,16 @@ internal sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTim
     /// <summary>The schedule of a regular epoch, derived from its end time.</summary>
     public static EpochAhead Ending(DateTime end, EpochLengths lengths)
     {
-        DateTime keys = end.AddSeconds(-lengths.SecondsOf(lengths.Views - lengths.StakingViews));
-        return new EpochAhead(keys, keys.AddSeconds(lengths.SecondsOf(lengths.KeyViews)), end);
+        DateTime dkgStart = end.AddSeconds(-lengths.SecondsOf(lengths.Views - lengths.StakingViews));
+        return new EpochAhead(dkgStart, dkgStart.AddSeconds(lengths.SecondsOf(lengths.DkgViews)), end);
     }
 
     /// <summary>The epoch at a given time, from a saved protocol state.</summary>
     /// <remarks>Assumes that the block-time controller meets the target end times, and that later epochs have the
     /// current one's lengths.</remarks>
-    public static EpochAhead At(DateTime time, SavedState saved, EpochLengths world)
+    public static EpochAhead At(DateTime time, SavedState saved, EpochLengths profileLengths)
     {
-        EpochLengths lengths = world.With(saved);
+        EpochLengths lengths = profileLengths.With(saved);
         return Of(time, saved, lengths) with { Lengths = lengths };
     }
 
@@ -72,9 +72,9 @@ internal sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTim
     public static EpochAhead Read(DateTime time, string path, string profile, IReadOnlyList<NodeSpec> nodes)
     {
         ProtocolSnapshot snapshot = SnapshotReader.Read(path);
-        Profile named = Profile.Named(profile);
+        Profile builtIn = Profile.Named(profile);
         List<string> notes =
-            [.. new SnapshotLayer(snapshot, named, new SourcePosition(path, 1, 1), takesMembers: false).Notes];
+            [.. new SnapshotLayer(snapshot, builtIn, new SourcePosition(path, 1, 1), takesMembers: false).Notes];
         string members = SnapshotLayer.ByRole(snapshot.Active);
         string listed = SnapshotLayer.ByRole(role => nodes.Count(node => node.Role == role && node.Weight > 0));
         if (members.Length > 0 && members != listed)
@@ -86,7 +86,7 @@ internal sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTim
         if (age < 0 || age > snapshot.Epoch.Timing.TargetDurationSeconds)
             notes.Add($"{path}: its newest block is from {Words.Time(Math.Abs(age))} {(age < 0 ? "after" : "before")} "
                 + "the upgrade, so the epoch times are extrapolated; check them with a snapshot from that epoch");
-        return At(time, SavedState.Of(snapshot), EpochLengths.Of(named)!) with { Notes = notes };
+        return At(time, SavedState.Of(snapshot), EpochLengths.Of(builtIn)!) with { Notes = notes };
     }
 
     private static EpochAhead Of(DateTime time, SavedState saved, EpochLengths lengths)
@@ -110,28 +110,28 @@ internal sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTim
 
             // Each extension is added one safety threshold before the final view.
             ulong view = final + 1 - ulong.Min(final, lengths.SafetyThreshold);
-            double min = (time - TimeOf(view)).TotalSeconds / schedule.Slowest / lengths.ExtensionViews;
-            view += (ulong)Math.Max(0, min) * lengths.ExtensionViews;
+            double passedExtensions = (time - TimeOf(view)).TotalSeconds / schedule.Slowest / lengths.ExtensionViews;
+            view += (ulong)Math.Max(0, passedExtensions) * lengths.ExtensionViews;
             while (TimeOf(view) <= time) view += lengths.ExtensionViews;
             return new EpochAhead(time, time, TimeOf(view)) { IsFallback = true };
         }
 
-        if (time < TimeOf(final + 1)) return AheadOf(saved.StakingEndView, lengths.KeyViews, final);
+        if (time < TimeOf(final + 1)) return FromViews(saved.StakingEndView, lengths.DkgViews, final);
         DateTime end = DateTime.UnixEpoch.AddSeconds(saved.Timing.TargetEnd);
         if (saved.Next is { Timing: var timing } next)
         {
             schedule = schedule with { FinalView = timing.FinalView.Value, TargetEnd = timing.TargetEnd };
             if (time < TimeOf(timing.FinalView.Value + 1))
-                return AheadOf(next.StakingEndView, 3 * next.DkgPhaseViews, timing.FinalView.Value);
+                return FromViews(next.StakingEndView, 3 * next.DkgPhaseViews, timing.FinalView.Value);
             end = DateTime.UnixEpoch.AddSeconds(timing.TargetEnd);
         }
 
-        double later = Math.Max(1, Math.Floor((time - end).TotalSeconds / lengths.Seconds) + 1);
-        return Ending(end.AddSeconds(later * lengths.Seconds), lengths);
+        double epochsLater = Math.Max(1, Math.Floor((time - end).TotalSeconds / lengths.Seconds) + 1);
+        return Ending(end.AddSeconds(epochsLater * lengths.Seconds), lengths);
 
         DateTime TimeOf(ulong view) => DateTime.UnixEpoch.AddSeconds(Math.Round(schedule.TimeOf(view)));
 
-        EpochAhead AheadOf(ulong stakingEnd, ulong dkgViews, ulong last) =>
+        EpochAhead FromViews(ulong stakingEnd, ulong dkgViews, ulong last) =>
             new(TimeOf(stakingEnd + 1), TimeOf(stakingEnd + 1 + dkgViews), TimeOf(last + 1));
     }
 }
@@ -166,12 +166,12 @@ internal sealed record EpochLengths(
     };
 
     /// <summary>The number of views in the whole DKG.</summary>
-    public ulong KeyViews => Phases * DkgPhaseViews;
+    public ulong DkgViews => Phases * DkgPhaseViews;
 
     /// <summary>
     /// The DKG's views plus twice the safety threshold. An epoch needs more views than this after its staking phase.
     /// </summary>
-    public ulong MinAfterStaking => KeyViews + 2 * SafetyThreshold;
+    public ulong MinAfterStaking => DkgViews + 2 * SafetyThreshold;
 
     /// <summary>
     /// The default number of views after the staking phase: 150% of the minimum, to allow for nodes that finish the DKG

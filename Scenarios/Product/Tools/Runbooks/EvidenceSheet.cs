@@ -37,10 +37,10 @@ internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<Runboo
     private string[] Assumptions() =>
     [
         $"Simulated with {Build.Name} and the profile {request.Profile}: {Words.Count(outcomes[0].Runs.Count, "run")} "
-            + $"of the plan, and {request.FewerSeeds} of each variant. Node list: "
+            + $"of the plan, and {request.SeedsPerVariant} of each variant. Node list: "
             + $"{Path.GetFileName(request.Inventory.File)}.",
         .. TimeNotes(),
-        .. request.HasDefaultKeys ? (string[])[] :
+        .. request.HasProfileDkgLength ? (string[])[] :
         [
             "The DKG and the epoch switchover are not simulated: the snapshot's DKG duration differs from that of "
                 + $"the profile {request.Profile}.",

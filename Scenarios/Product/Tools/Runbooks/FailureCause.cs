@@ -9,8 +9,8 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>A cause of failure, with the runs in which it halted the network or made a node diverge.</summary>
-/// <param name="Stopped">The affected runs, each with its rehearsal.</param>
-internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario Rehearsal, Measurement Run)> Stopped)
+/// <param name="Affected">The affected runs, each with its rehearsal.</param>
+internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario Rehearsal, Measurement Run)> Affected)
 {
     /// <summary>
     /// The diagnosis time when recovery is simulated. It is long enough that any halt caused by a diverged node occurs
@@ -23,13 +23,13 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     /// </summary>
     public static IReadOnlyList<FailureCause> FindAll(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes)
     {
-        ILookup<Cause?, (RunbookScenario, Measurement)> stopped = outcomes
+        ILookup<Cause?, (RunbookScenario, Measurement)> byCause = outcomes
             .SelectMany(outcome => outcome.Runs, (outcome, run) => (outcome.Scenario, Run: run))
             .ToLookup(entry => CauseOf(entry.Run, request));
         return
         [
-            .. Cause.All.Reverse().Where(cause => cause.Threatens(request.Strategy) || stopped.Contains(cause))
-                .Select(cause => new FailureCause(cause, [.. stopped[cause]])),
+            .. Cause.All.Reverse().Where(cause => cause.Threatens(request.Strategy) || byCause.Contains(cause))
+                .Select(cause => new FailureCause(cause, [.. byCause[cause]])),
         ];
     }
 
@@ -39,7 +39,7 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
 
     /// <summary>A scenario that repeats the first affected run, with operators following the runbook; null if there is
     /// none.</summary>
-    public RunbookScenario? Trial(RunbookRequest request) => Repeated(request) is { } scenario
+    public RunbookScenario? Trial(RunbookRequest request) => FindScenarioToRepeat(request) is { } scenario
         ? scenario.Variant(Cause.Name,
             (scenario.If.Length == 0 ? "If" : $"{scenario.If}, and") + " operators follow the recovery steps",
             scenario.Upgrade.With(RunbookFormat.Key,
@@ -50,22 +50,22 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     /// <summary>A table row: the symptom, and what the simulation showed of it and its remedy.</summary>
     /// <param name="trial">The outcome of the recovery trial; null if there was none.</param>
     public IReadOnlyList<string> Row(RunbookRequest request, RunbookResult? trial) =>
-        [Cause.Seen(request), $"{Found()} {Tried(request, trial)}".Trim()];
+        [Cause.DescribeSymptom(request), $"{DescribeOccurrences()} {DescribeTrial(request, trial)}".Trim()];
 
     /// <summary>What operators have to repair after a run; null for nothing, or for an unknown cause.</summary>
     private static Cause? CauseOf(Measurement run, RunbookRequest request)
     {
         // A rolling plan stops a bug before it halts the network, but leaves a diverged node.
-        if (RunbookResult.IsStuck(run) || (request.Strategy is NodeByNode && RunbookResult.WrongOf(run).Any()))
+        if (RunbookResult.IsStuck(run) || (request.Strategy is NodeByNode && RunbookResult.DivergedIn(run).Any()))
             return Cause.Of(run);
-        return DivergedNode.Only.Guilty(run).Count > 0 ? DivergedNode.Only : null;
+        return DivergedNode.Only.FindResponsible(run).Count > 0 ? DivergedNode.Only : null;
     }
 
     /// <remarks>Users select <c>faulty-version</c> by name, so a rolling plan has it even if its bug never struck.
     /// </remarks>
-    private RunbookScenario? Repeated(RunbookRequest request)
+    private RunbookScenario? FindScenarioToRepeat(RunbookRequest request)
     {
-        if (Stopped is [var (scenario, run), ..]) return scenario with { Seed = run.Key.Seed };
+        if (Affected is [var (scenario, run), ..]) return scenario with { Seed = run.Key.Seed };
         if (Cause is not FaultyVersion || request.Strategy is not NodeByNode) return null;
         return request.Strategy.Rehearsals(request)
             .First(candidate => candidate.Name is NodeByNode.Bug) with
@@ -73,54 +73,54 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     }
 
     /// <summary>Describes the runs in which this cause occurred.</summary>
-    private string Found()
+    private string DescribeOccurrences()
     {
-        if (Stopped.Count == 0) return "In no run.";
-        string[] when = [.. Stopped.GroupBy(entry => entry.Rehearsal.If).Select(alike =>
-            $"{Words.Count(alike.Count(), "run")} "
-                + (alike.Key.Length == 0 ? "as planned" : $"{char.ToLowerInvariant(alike.Key[0])}{alike.Key[1..]}"))];
+        if (Affected.Count == 0) return "In no run.";
+        string[] when = [.. Affected.GroupBy(entry => entry.Rehearsal.If).Select(group =>
+            $"{Words.Count(group.Count(), "run")} "
+                + (group.Key.Length == 0 ? "as planned" : $"{char.ToLowerInvariant(group.Key[0])}{group.Key[1..]}"))];
         return $"In {string.Join("; in ", when)}. Nodes involved in the first: "
-            + $"{Words.Nodes(Cause.Guilty(Stopped[0].Run).Select(start => start.Node))}.";
+            + $"{Words.Nodes(Cause.FindResponsible(Affected[0].Run).Select(start => start.Node))}.";
     }
 
-    private static string Down(RunbookResult trial) => trial.Scenario.Compression is null
-        ? trial.HalfText(DivergenceMetrics.SealingLost)
+    private static string DescribeDowntime(RunbookResult trial) => trial.Scenario.Compression is null
+        ? trial.MedianText(DivergenceMetrics.SealingLost)
         : trial.LongestSealingStall;
 
-    private string Tried(RunbookRequest request, RunbookResult? trial)
+    private string DescribeTrial(RunbookRequest request, RunbookResult? trial)
     {
-        if (trial is not { Runs: [var tried] }) return "";
-        string harm = Harm.IncorrectSeal.IsIn(tried) ? " An incorrect result was sealed." : "";
-        if (RunbookResult.IsStuck(tried)
-            || tried[RecoveryMetrics.Outages.Name] + tried[RecoveryMetrics.RepairedNodes.Name] != 0)
+        if (trial is not { Runs: [var trialRun] }) return "";
+        string harm = Harm.IncorrectSeal.IsIn(trialRun) ? " An incorrect result was sealed." : "";
+        if (RunbookResult.IsStuck(trialRun)
+            || trialRun[RecoveryMetrics.Outages.Name] + trialRun[RecoveryMetrics.RepairedNodes.Name] != 0)
         {
             string fix = Cause is FaultyVersion ? " and no wait for the fix" : "";
-            return $"With the repair after a diagnosis of {Words.Time(Diagnosis)}{fix}, {Ending(trial)}"
-                + Reloading(request, tried) + harm;
+            return $"With the repair after a diagnosis of {Words.Time(Diagnosis)}{fix}, {DescribeEnding(trial)}"
+                + DescribeReload(request, trialRun) + harm;
         }
 
         // Simulated operators always replace an outdated image, and that counts as no recovery.
         if (Cause is OutdatedNodes)
             return $"In a longer run, the network resumed once operators had started these nodes.{harm}";
-        return Stopped is [var (_, run), ..] && RunbookResult.IsStuck(run)
+        return Affected is [var (_, run), ..] && RunbookResult.IsStuck(run)
             ? $"In a longer run, the network resumed without the repair.{harm}"
             : $"No alert led to the repair.{harm}";
     }
 
-    private static string Ending(RunbookResult trial) => trial.Runs[0] switch
+    private static string DescribeEnding(RunbookResult trial) => trial.Runs[0] switch
     {
         var run when RunbookResult.IsStuck(run) => "the network did not recover.",
         var run when run[RecoveryMetrics.Sporks.Name] > 0 => "the network needed a spork.",
-        var run when run[RecoveryMetrics.Outages.Name] > 0 => $"sealing was down for {Down(trial)}"
+        var run when run[RecoveryMetrics.Outages.Name] > 0 => $"sealing was down for {DescribeDowntime(trial)}"
             + (EmergencyCases.Unverified(trial) is > 0 and var blocks
                 ? $", and {Words.Count(blocks, "block")} went unverified." : "."),
         var run when run[DivergenceMetrics.NotBack.Name] > 0 => "a node did not recover.",
         _ => "all nodes recovered without a halt.",
     };
 
-    private static string Reloading(RunbookRequest request, Measurement tried)
+    private static string DescribeReload(RunbookRequest request, Measurement trialRun)
     {
-        if (tried[RecoveryMetrics.RepairedNodes.Name] is not > 0) return "";
+        if (trialRun[RecoveryMetrics.RepairedNodes.Name] is not > 0) return "";
         SimDuration time = request.LoadState ?? StudyClock.Median(request.Processing.LoadState);
         return $" Each rolled-back node loaded its state for {Words.Time(time)}.";
     }

@@ -6,19 +6,21 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <summary>Answers whether the network halts, covering planned stops, temporary stalls and permanent halts.</summary>
 /// <param name="planned">The outcome of the planned upgrade.</param>
 /// <param name="isStop">Whether the plan stops all nodes, as in a spork.</param>
-/// <param name="certain">A failure predicted without simulation, which leads the answer; null if there is none.</param>
-internal sealed class FirstAnswer(RunbookResult planned, bool isStop, string? certain)
+/// <param name="predictedFailure">A failure predicted without simulation, which leads the answer; null if there is
+/// none.</param>
+internal sealed class FirstAnswer(RunbookResult planned, bool isStop, string? predictedFailure)
 {
     internal const string AsPlanned = "if all goes as planned";
 
     /// <summary>The answer if the network did not return from a planned stop.</summary>
     internal const string Unplanned = "Yes, and it may not recover from the planned stop.";
 
-    private readonly int n = planned.Runs.Count;
+    private readonly int runCount = planned.Runs.Count;
     private readonly double[] pauses = [.. planned.Pauses.Order()];
 
     /// <summary>The answer to "Will the network halt?", conclusion first.</summary>
-    public string Text => string.Join(' ', ((string[])[certain ?? Gist(), Paused(), Halted(), Unsealed(), Never()])
+    public string Text => string.Join(' ', ((string[])[predictedFailure ?? DescribeVerdict(), DescribeStalls(),
+            DescribeHalts(), DescribeSealingHalts(), DescribeNoStall()])
         .Where(sentence => sentence.Length > 0));
 
     /// <summary>The condition under which the answer is no.</summary>
@@ -37,30 +39,30 @@ internal sealed class FirstAnswer(RunbookResult planned, bool isStop, string? ce
         return $"Yes, as planned: no new blocks for about {usual}{spread}.";
     }
 
-    private string Stop() => planned.Stuck > 0 ? Unplanned
+    private string DescribeStop() => planned.Stuck > 0 ? Unplanned
         : Downtime(pauses) ?? "Yes, as planned.";
 
-    private string Gist() =>
-        isStop ? Stop()
+    private string DescribeVerdict() =>
+        isStop ? DescribeStop()
         : planned.Halted > 0 ? "Possibly, and without recovering."
         : planned.Unsealed > 0 ? "Finalization stays live, but sealing may halt."
-        : Outages == n ? "It stalls, but resumes."
+        : Outages == runCount ? "It stalls, but resumes."
         : Outages > 0 ? "It may stall, but resumes."
         : $"No, {Condition}.";
 
-    private string Paused() => pauses.Length == 0 || isStop ? ""
-        : pauses.Length == n
+    private string DescribeStalls() => pauses.Length == 0 || isStop ? ""
+        : pauses.Length == runCount
             ? $"Finalization stalls for {Words.Time(Median.Compute(pauses, "s")!.Value)} (median), then resumes."
-            : $"{In(pauses.Length)} finalization stalled for up to {Words.Time(pauses[^1])}, then resumed.";
+            : $"{InRuns(pauses.Length)} finalization stalled for up to {Words.Time(pauses[^1])}, then resumed.";
 
-    private string Halted() => planned.Halted == 0 ? ""
-        : $"{In(planned.Halted)} finalization halted and had not resumed by the end.";
+    private string DescribeHalts() => planned.Halted == 0 ? ""
+        : $"{InRuns(planned.Halted)} finalization halted and had not resumed by the end.";
 
-    private string Unsealed() => planned.Unsealed == 0 ? ""
-        : $"{In(planned.Unsealed)} sealing halted and had not resumed by the end.";
+    private string DescribeSealingHalts() => planned.Unsealed == 0 ? ""
+        : $"{InRuns(planned.Unsealed)} sealing halted and had not resumed by the end.";
 
-    private string Never() => isStop || pauses.Length + planned.Halted > 0 ? ""
-        : $"Finalization never stalled in {Words.Count(n, "run")}; rare halts may have been missed.";
+    private string DescribeNoStall() => isStop || pauses.Length + planned.Halted > 0 ? ""
+        : $"Finalization never stalled in {Words.Count(runCount, "run")}; rare halts may have been missed.";
 
-    private string In(int runs) => FormattableString.Invariant($"In {runs} of {Words.Count(n, "run")}");
+    private string InRuns(int runs) => FormattableString.Invariant($"In {runs} of {Words.Count(runCount, "run")}");
 }

@@ -22,7 +22,7 @@ internal enum StepKind : byte
 /// <summary>One step of an upgrade plan: a column of the runbook's table, simulated as rollouts.</summary>
 /// <param name="Nodes">The nodes; never empty.</param>
 /// <param name="Version">The version that they start.</param>
-/// <param name="From">The window's start, relative to the playbook's reference time.</param>
+/// <param name="From">The window's start, relative to the strategy's reference time.</param>
 /// <param name="Until">The window's end.</param>
 internal sealed record PlanStep(
     StepKind Kind, IReadOnlyList<NodeSpec> Nodes, SemanticVersion Version, SimDuration From, SimDuration Until)
@@ -112,13 +112,13 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
         foreach (PlanStep step in Steps)
         {
             SimDuration from = step.AwaitsPrevious ? SimDuration.Max(step.From, previous) : step.From;
-            previous = from + Needed(step);
+            previous = from + TimeNeeded(step);
             last = SimDuration.Max(last, previous);
         }
 
         return last + Downtime.Times(2);
 
-        SimDuration Needed(PlanStep step)
+        SimDuration TimeNeeded(PlanStep step)
         {
             SimDuration period = step.Until - step.From;
             if (step.Turns is not { } turns)
@@ -148,7 +148,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     /// <summary>
     /// The plan's restart and revert steps as rollouts. The upgrade strategy performs the other steps.
     /// </summary>
-    /// <param name="moment">The playbook's reference time in the simulation.</param>
+    /// <param name="moment">The strategy's reference time in the simulation.</param>
     /// <param name="without">Nodes whose operators do nothing.</param>
     public IReadOnlyList<PlannedRollout> Rollouts(SimDuration moment, params NodeSpec[] without) =>
     [
@@ -168,26 +168,26 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
             let present = role with { Nodes = [.. role.Nodes.Intersect(nodes)] }
             where present.Count > 0
             select present.Applied(Rollout([.. present.Nodes], null) with { Gate = gate }, Downtime);
-        IEnumerable<NodeSpec> free = nodes.Except(step.Limits.SelectMany(limit => limit.Nodes))
+        IEnumerable<NodeSpec> unlimited = nodes.Except(step.Limits.SelectMany(limit => limit.Nodes))
             .Except(step.Batches.SelectMany(role => role.Nodes));
         return inBatches.Concat(step.Roles
-            .Select(role => (Nodes: free.Where(node => node.Role == role), Limit: (long?)null))
+            .Select(role => (Nodes: unlimited.Where(node => node.Role == role), Limit: (long?)null))
             .Concat(step.Limits.Select(limit => (Nodes: limit.Nodes.Intersect(nodes), Limit: (long?)ShareOf(limit))))
             .Where(group => group.Nodes.Any()).Select(group => Rollout([.. group.Nodes], group.Limit)));
 
         PlannedRollout Rollout(NodeSpec[] selectedNodes, long? limit) =>
-            new(RunbookScenario.ImageOf(step.Version), Choice(selectedNodes),
+            new(RunbookScenario.ImageOf(step.Version), SelectorOf(selectedNodes),
                 moment + step.From, step.Until - step.From, limit)
             { AwaitsPrevious = step.AwaitsPrevious };
     }
 
-    private YamlMapping Choice(NodeSpec[] nodes) => Inventory.NodesOf(nodes[0].Role).SequenceEqual(nodes)
+    private YamlMapping SelectorOf(NodeSpec[] nodes) => Inventory.NodesOf(nodes[0].Role).SequenceEqual(nodes)
         ? Yaml.Mapping(("role", NodesFormat.NameOf(nodes[0].Role)))
         : UpgradePlan.Named(nodes.Select(node => node.Name));
 
     /// <summary>
     /// Converts a limit on the number of offline nodes to a limit on their weight, in millionths of the role's weight.
-    /// The limit admits only <c>MostOffline</c> of the lightest nodes. A heavier node restarts alone.
+    /// The limit admits only <c>MaxOffline</c> of the lightest nodes. A heavier node restarts alone.
     /// </summary>
     private long ShareOf(OperatorLimit limit)
     {

@@ -8,8 +8,8 @@ internal static class Headlines
 {
     public const string Downtime = "Expected downtime", Bug = "Risk of incorrect seals";
 
-    /// <summary>What a drain costs if the release has a bug (Library/Studies/bug-plans.yaml). Whatever prescribes a
-    /// drain says it.</summary>
+    /// <summary>What a drain costs if the release has a bug (Library/Studies/bug-plans.yaml). Every page that
+    /// prescribes a drain includes this text.</summary>
     public const string DrainTrade = "If the release has a bug that verifiers share, incorrect results are sealed for "
         + "good, without an alarm, because a drain leaves no old verifier to reject them. Flow's guide halts in some "
         + "of these cases instead. So first replay sealed blocks with the release, and explain every mismatch.";
@@ -28,7 +28,7 @@ internal static class Headlines
             + (halts == 0 ? "" : $" A halt is assumed to last {Words.Time(ProcedureStudy.Outage)}, which at this risk "
                 + $"is {(added < 1 ? "less than 1 s" : Words.Time(added))} per upgrade.");
 
-        string Delay(RunbookResult outcome) => $"for {outcome.HalfText(DivergenceMetrics.SealingNormalAfter)}"
+        string Delay(RunbookResult outcome) => $"for {outcome.MedianText(DivergenceMetrics.SealingNormalAfter)}"
             + (outcome.Scenario.Choice is [var first, .. var rest] ? $" {char.ToLowerInvariant(first)}{rest}" : "");
     }
 

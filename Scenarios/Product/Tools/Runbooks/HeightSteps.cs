@@ -30,7 +30,7 @@ internal sealed class HeightSteps(RunbookRequest request)
         $"RESTART is your command that stops the node and starts {target}.")
     { Steps = [.. Announcement(), .. LastChecks(), .. AtHeight()] };
 
-    /// <summary>The sections for what may not happen.</summary>
+    /// <summary>The sections for contingencies: delays, changes of the plan, restores and joining nodes.</summary>
     public SheetPart[] Contingencies =>
     [
         new("What if the plan slips?", "Take these steps only if another step sends you here.")

@@ -38,7 +38,8 @@ internal sealed record Inventory(
     /// <summary>The nodes that are older than the target.</summary>
     internal IEnumerable<NodeSpec> Older => Nodes.Where((_, i) => Versions[i].CompareTo(To) < 0);
 
-    /// <summary>The nodes that missed the previous upgrade: their version is older than <c>Usual</c>.</summary>
+    /// <summary>The nodes that missed the previous upgrade: their version is older than <see cref="CommonVersion"/>.
+    /// </summary>
     public IEnumerable<NodeSpec> LeftBehind
     {
         get

@@ -20,7 +20,7 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
     private const double Day = 86_400;
 
     /// <summary>The tolerated probability that the random cluster assignment stalls a cluster.</summary>
-    private const double Unlucky = 0.01;
+    private const double MaxStallChance = 0.01;
 
     /// <summary>The number of execution receipts that a seal needs.</summary>
     private const int Receipts = 2;
@@ -44,13 +44,13 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
             ],
             .. Roles.Select(role => (string[])
             [
-                Name(role), Counted(role, [.. NodesOf(role)]),
-                .. request.Strategy.HasDeadline ? (string[])[Counted(role, Late(role))] : [],
+                Name(role), FormatCount(role, [.. NodesOf(role)]),
+                .. request.Strategy.HasDeadline ? (string[])[FormatCount(role, OutdatedNodes(role))] : [],
                 IsWeighed(role)
                     ? FormattableString.Invariant($"a weight of {rule.AbsentWeight(role)}")
-                        + (role == Role.Consensus ? $", and {Words.Count(WithoutShare, "node")} at most" : "")
+                        + (role == Role.Consensus ? $", and {Words.Count(SpareKeyShares, "node")} at most" : "")
                     : Number(Permitted(role)),
-                OneMore(role),
+                DescribeOneMore(role),
             ]),
         ],
     };
@@ -60,12 +60,12 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
     {
         get
         {
-            Role[] wanting = [.. Roles.Where(role => Missing(role) > 0 || TooHeavy(role) > 0)];
-            if (wanting.Length == 0)
-                return Roles.Any(role => Late(role).Length > 0)
+            Role[] notReady = [.. Roles.Where(role => ExcessNodes(role) > 0 || ExcessWeight(role) > 0)];
+            if (notReady.Length == 0)
+                return Roles.Any(role => OutdatedNodes(role).Length > 0)
                     ? "Yes, after the last check. Outdated nodes stop at that view, and the network stays live."
                     : "Yes, after the last check. All nodes are upgraded.";
-            return $"No. First upgrade {Words.List([.. wanting.Select(Wanted)])}.";
+            return $"No. First upgrade {Words.List([.. notReady.Select(DescribeShortfall)])}.";
         }
     }
 
@@ -78,21 +78,22 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
     private bool IsWeighed(Role role) => (role == Role.Consensus || (role == Role.Collection && clusters == 1))
         && rule.AreWeighed(role);
 
-    private string Counted(Role role, NodeSpec[] nodes) => Number(nodes.Length) + (IsWeighed(role)
+    private string FormatCount(Role role, NodeSpec[] nodes) => Number(nodes.Length) + (IsWeighed(role)
         ? FormattableString.Invariant($" with a weight of {RestartRule.WeightOf(nodes)}")
         : "");
 
     /// <summary>The most outdated nodes with which the network works for a day without a long stall.</summary>
     public int MayBeLate(Role role)
     {
-        int all = NodesOf(role).Count();
+        int total = NodesOf(role).Count();
         return role switch
         {
             Role.Consensus => rule.AbsentNodes(role),
-            Role.Collection => Enumerable.Range(0, all + 1).Last(late => Stuck(late, all) <= Unlucky),
-            Role.Execution => all - Receipts,
-            Role.Verification => Enumerable.Range(0, all + 1).Last(late => SecondsToHalt(late, all) >= Day),
-            Role.Access => all - 1,
+            Role.Collection =>
+                Enumerable.Range(0, total + 1).Last(outdated => ClusterStallChance(outdated, total) <= MaxStallChance),
+            Role.Execution => total - Receipts,
+            Role.Verification => Enumerable.Range(0, total + 1).Last(outdated => SecondsToHalt(outdated, total) >= Day),
+            Role.Access => total - 1,
             _ => throw new InvalidOperationException($"{role} has no words"),
         };
     }
@@ -105,55 +106,56 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
         ? Preparations.PerChunk - 1
         : MayBeLate(role);
 
-    private string OneMore(Role role)
+    private string DescribeOneMore(Role role)
     {
-        int all = NodesOf(role).Count();
+        int total = NodesOf(role).Count();
         return role switch
         {
             Role.Consensus => "Finalization may stall; it halts without a quorum",
             Role.Collection => "A cluster may stall",
             Role.Execution => "Sealing halts",
-            Role.Verification when Permitted(role) == all => "",
+            Role.Verification when Permitted(role) == total => "",
             Role.Verification => "Sealing halts within "
-                + $"{Words.Time(Math.Max(1, SecondsToHalt(Math.Min(all, Permitted(role) + 1), all)))} on average",
+                + $"{Words.Time(Math.Max(1, SecondsToHalt(Math.Min(total, Permitted(role) + 1), total)))} on average",
             Role.Access => "Clients have no node left to switch to",
             _ => throw new InvalidOperationException($"{role} has no words"),
         };
     }
 
     /// <summary>A union bound on the probability that some cluster has more outdated nodes than it can spare.</summary>
-    private double Stuck(int late, int all)
+    private double ClusterStallChance(int outdated, int total)
     {
-        int cluster = all / clusters, max = rule.AbsentNodes(Role.Collection);
-        return late <= max ? 0 : clusters * (1 - Hypergeometric.CDF(all, late, cluster, max));
+        int cluster = total / clusters, max = rule.AbsentNodes(Role.Collection);
+        return outdated <= max ? 0 : clusters * (1 - Hypergeometric.CDF(total, outdated, cluster, max));
     }
 
     /// <summary>The mean time until a chunk is rejected by all its verifiers because they are outdated.</summary>
-    private double SecondsToHalt(int late, int all) =>
-        1 / (Preparations.PerSecond(request, clusters) * Preparations.AllAmong(late, all)
+    private double SecondsToHalt(int outdated, int total) =>
+        1 / (Preparations.ChunksPerSecond(request, clusters) * Preparations.AllAmong(outdated, total)
             * (request.Strategy is ByHeight ? request.ShareOfAllChunks : request.Strategy.ChunksRefused));
 
-    private NodeSpec[] Late(Role role) =>
+    private NodeSpec[] OutdatedNodes(Role role) =>
         [.. NodesOf(role).Except(inventory.On(inventory.To))];
 
     /// <summary>How many more nodes must upgrade.</summary>
-    private int Missing(Role role) => Late(role).Length - (!IsWeighed(role) ? MayBeLate(role)
-        : role == Role.Consensus ? WithoutShare : NodesOf(role).Count());
+    private int ExcessNodes(Role role) => OutdatedNodes(role).Length - (!IsWeighed(role) ? MayBeLate(role)
+        : role == Role.Consensus ? SpareKeyShares : NodesOf(role).Count());
 
     /// <summary>How much more weight must upgrade; 0 if the limit is a node count.</summary>
-    private long TooHeavy(Role role) =>
-        IsWeighed(role) ? (long)RestartRule.WeightOf(Late(role)) - (long)rule.AbsentWeight(role) : 0;
+    private long ExcessWeight(Role role) =>
+        IsWeighed(role) ? (long)RestartRule.WeightOf(OutdatedNodes(role)) - (long)rule.AbsentWeight(role) : 0;
 
     /// <summary>How many consensus nodes the random beacon can spare. Each holds one key share, regardless of weight.
     /// </summary>
-    private int WithoutShare => NodesOf(Role.Consensus).Count() - Quorum.BeaconShares(NodesOf(Role.Consensus).Count());
+    private int SpareKeyShares =>
+        NodesOf(Role.Consensus).Count() - Quorum.BeaconShares(NodesOf(Role.Consensus).Count());
 
-    private string Wanted(Role role) => TooHeavy(role) > 0
-        ? (Missing(role) > 0 ? FormattableString.Invariant($"{Missing(role)} or more ") : "")
+    private string DescribeShortfall(Role role) => ExcessWeight(role) > 0
+        ? (ExcessNodes(role) > 0 ? FormattableString.Invariant($"{ExcessNodes(role)} or more ") : "")
             + $"{NodesFormat.NameOf(role)} nodes with "
-            + FormattableString.Invariant($"a total weight of at least {TooHeavy(role)}")
-        : FormattableString.Invariant($"{Missing(role)} more ")
-            + $"{NodesFormat.NameOf(role)} node{(Missing(role) == 1 ? "" : "s")}";
+            + FormattableString.Invariant($"a total weight of at least {ExcessWeight(role)}")
+        : FormattableString.Invariant($"{ExcessNodes(role)} more ")
+            + $"{NodesFormat.NameOf(role)} node{(ExcessNodes(role) == 1 ? "" : "s")}";
 
     private static string Name(Role role) => $"{char.ToUpperInvariant(NodesFormat.NameOf(role)[0])}"
         + NodesFormat.NameOf(role)[1..];

@@ -14,37 +14,39 @@ internal sealed class LongAnswer(RunbookRequest request, RunbookResult planned, 
 
     /// <summary>The answer to "Will the network halt?", conclusion first.</summary>
     public string Text => string.Join(' ', ((string[])
-        [checks.Fatal ?? "", .. request.Strategy is BySpork ? (string[])[Stop()] : [Stuck(), Calculated()]])
+        [checks.Fatal ?? "",
+            .. request.Strategy is BySpork ? (string[])[DescribeStop()] : [DescribeHalts(), DescribeEstimate()]])
         .Where(sentence => sentence.Length > 0));
 
     /// <summary>A sentence on a spork's downtime.</summary>
-    private string Stop()
+    private string DescribeStop()
     {
         if (planned.Stuck > 0) return $"{FirstAnswer.Unplanned} It did not in {HaltRisk.Runs(planned.Halts)}.";
         return FirstAnswer.Downtime(planned.Pauses) ?? $"Yes, as planned: no new blocks for more than {window}.";
     }
 
-    private string Stuck() => planned.Stuck == 0 ? "" : "Possibly, and without recovering: that happened in "
+    private string DescribeHalts() => planned.Stuck == 0 ? "" : "Possibly, and without recovering: that happened in "
         + FormattableString.Invariant($"{planned.Stuck} of {Words.Count(planned.Runs.Count, "run")}.");
 
-    private string Calculated()
+    private string DescribeEstimate()
     {
-        if (request.Strategy is ByHeight) return Sealed();
-        return checks.LimitsConsensus ? $"{No}The limit on offline consensus nodes keeps their quorum." : Final();
+        if (request.Strategy is ByHeight) return DescribeSealingRisk();
+        return checks.LimitsConsensus ? $"{No}The limit on offline consensus nodes keeps their quorum."
+            : DescribeStallRisk();
     }
 
     /// <summary>
     /// A sentence on the probability that an HCU halts sealing. Superseded by <see cref="HaltRisk"/>.
     /// </summary>
-    private string Sealed() => $"The probability that sealing halts in {window} is "
-        + $"{Preparations.Percent(checks.Unsealed)}, if the new rules "
+    private string DescribeSealingRisk() => $"The probability that sealing halts in {window} is "
+        + $"{Preparations.Percent(checks.SealingHaltChance)}, if the new rules "
         + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.Sensitivity:N0}.");
 
-    private string Final() => checks.Unfinal < Rare
+    private string DescribeStallRisk() => checks.StallChance < Rare
         ? $"{No}The probability that too many consensus nodes restart at the same time is {Preparations.Percent(0)}, "
             + "if the restarts are spread as planned."
         : "Finalization may stall for some minutes, whenever too many consensus nodes restart at once: the "
-            + $"probability is {Preparations.Percent(checks.Unfinal)}.";
+            + $"probability is {Preparations.Percent(checks.StallChance)}.";
 
     /// <summary>
     /// The opening sentence of <c>Text</c>, which calls a halt unlikely; empty if a DKG failure is expected or a run

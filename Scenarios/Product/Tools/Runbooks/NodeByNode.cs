@@ -36,7 +36,7 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
             return $"{compatible} No execution node has to restart. Begin only once each has had its soak, and "
                 + $"{NodeScripts.Passed} on it.";
         return $"{compatible} Execution nodes upgrade one at a time. Each catches up and runs for "
-            + $"{RollingText.Exact(rolling.Soak)} (the soak). The next node follows only if every node's own result "
+            + $"{RollingText.Duration(rolling.Soak)} (the soak). The next node follows only if every node's own result "
             + "then matches the seal.";
     }
 
@@ -58,22 +58,23 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
     internal static RollingTimes? TimesOf(RunbookRequest request)
     {
         if (request.Strategy is not NodeByNode || request.IsRollingDowngrade) return null;
-        int executors = Changing(request).Count(TakesTurn);
+        int executors = NodesToRestart(request).Count(TakesTurn);
         return executors == 0
-            ? null : new RollingTimes(request, executors, Verifiers(request)?.Until ?? SimDuration.Zero);
+            ? null : new RollingTimes(request, executors, PlanVerifierStep(request)?.Until ?? SimDuration.Zero);
     }
 
     internal override FleetSchedule PlanFor(RunbookRequest request)
     {
         Inventory inventory = request.Inventory;
-        PlanStep[] ordered = [.. Ordered(request)];
-        SimDuration others = request.Window;
+        PlanStep[] ordered = [.. PlanOrderedSteps(request)];
+        SimDuration periodForOthers = request.Window;
         if (ordered.Length > 0 || request.IsRollingDowngrade)
-            others = SimDuration.Min(others, ordered.Select(step => step.Until).Append(MinForOthers).Max());
+            periodForOthers =
+                SimDuration.Min(periodForOthers, ordered.Select(step => step.Until).Append(MinForOthers).Max());
         // Collection nodes take the longest, and must not stretch the consensus nodes' restarts into a DKG.
-        IEnumerable<PlanStep> rest = Changing(request).Except(ordered.SelectMany(step => step.Nodes))
+        IEnumerable<PlanStep> rest = NodesToRestart(request).Except(ordered.SelectMany(step => step.Nodes))
             .GroupBy(node => node.Role != Role.Collection).OrderBy(nodes => nodes.Key)
-            .SelectMany(nodes => InBatches(request, nodes, others, RestartTimes.DefaultDowntime));
+            .SelectMany(nodes => InBatches(request, nodes, periodForOthers, RestartTimes.DefaultDowntime));
         var previous = request.IsRollingDowngrade ? inventory.Replaced : inventory.CommonVersion;
         return new FleetSchedule(inventory, previous, [.. ordered, .. rest])
         {
@@ -112,13 +113,13 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
 
     public override IReadOnlyList<RunbookScenario> Rehearsals(RunbookRequest request)
     {
-        FleetSchedule plan = Simulated(request, RestartTimes.DefaultDowntime);
+        FleetSchedule plan = CompressPlan(request, RestartTimes.DefaultDowntime);
         RunbookScenario planned = Rollout(request, RestartTimes.DefaultDowntime);
         return
         [
             planned,
             .. plan.IsDowngrade ? RollingDowngrade.Variants(request, planned, plan, Start)
-                : Bugs(request, FirstTurns(planned, plan)),
+                : Bugs(request, KeepFirstTurns(planned, plan)),
             Rollout(request, SlowDowntime) with { Name = "slow-starts", If = "If a restart takes 10 min instead of 2" },
         ];
     }
@@ -133,7 +134,7 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
     private protected RunbookScenario Rollout(RunbookRequest request,
         SimDuration downtime, SimDuration slower = default)
     {
-        FleetSchedule plan = Simulated(request, downtime);
+        FleetSchedule plan = CompressPlan(request, downtime);
         UpgradePlan upgrade = new(StrategySetup.Rolling.Name) { Rollouts = plan.Rollouts(Start) };
         SimDuration length = Start + plan.LengthWith(new RestartTimes(request, slower)) + Rest;
         return ClockFor(request).WithDowntime(RunbookScenario.AsPlanned(upgrade, length), downtime);
@@ -149,15 +150,15 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
         }
 
         double share = times.Plan.ShareFound(times.ChunksPerSecond);
-        RunbookScenario Changes(string name, string what, string? difference) => planned.Variant(name,
+        RunbookScenario CreateVariant(string name, string what, string? difference) => planned.Variant(name,
             $"If a bug of {request.Inventory.To} changes {what} of {RollingText.Share(share)} of chunks",
             planned.Upgrade.WithBug("slip", share, ("difference", difference)));
-        return [Changes(Bug, "the state", null), Changes("events-bug", "only the events", "events")];
+        return [CreateVariant(Bug, "the state", null), CreateVariant("events-bug", "only the events", "events")];
     }
 
-    /// <summary>A scenario up to the end of the third turn, by when a bug has stopped the rollout or met two nodes.
+    /// <summary>A scenario up to the end of the third turn, by when a bug has stopped the rollout or reached two nodes.
     /// </summary>
-    private static RunbookScenario FirstTurns(RunbookScenario planned, FleetSchedule plan)
+    private static RunbookScenario KeepFirstTurns(RunbookScenario planned, FleetSchedule plan)
     {
         if (plan.InTurns is not { Turns: { } turns }) return planned;
         SimDuration end = SimDuration.Min(planned.Length, Start + turns.Length.Times(3));
@@ -165,13 +166,13 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
         return planned with { Length = end, Upgrade = planned.Upgrade with { Rollouts = begun } };
     }
 
-    private FleetSchedule Simulated(RunbookRequest request, SimDuration downtime)
+    private FleetSchedule CompressPlan(RunbookRequest request, SimDuration downtime)
     {
         BriefClock clock = ClockFor(request);
         return PlanFor(request).Compressed(clock) with { Downtime = clock.Downtime(downtime) };
     }
 
-    private static IEnumerable<NodeSpec> Changing(RunbookRequest request) => request.IsRollingDowngrade
+    private static IEnumerable<NodeSpec> NodesToRestart(RunbookRequest request) => request.IsRollingDowngrade
         ? request.Inventory.Nodes.Where(node => request.Inventory.Current(node).CompareTo(request.Inventory.To) != 0)
         : request.Inventory.Older;
 
@@ -180,23 +181,23 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
     /// <summary>The steps of execution and verification nodes; empty if no execution node restarts.</summary>
     /// <remarks>Verifiers keep the trusted version for as long as possible: they upgrade last, and downgrade at once.
     /// </remarks>
-    private static IEnumerable<PlanStep> Ordered(RunbookRequest request)
+    private static IEnumerable<PlanStep> PlanOrderedSteps(RunbookRequest request)
     {
-        NodeSpec[] executors = ExecutionTurns.InOrder(Changing(request).Where(TakesTurn));
+        NodeSpec[] executors = ExecutionTurns.InOrder(NodesToRestart(request).Where(TakesTurn));
         if (request.IsRollingDowngrade) executors = [.. executors.OrderByDescending(request.Inventory.Current)];
         if (executors.Length == 0) yield break;
         RollingTimes? times = TimesOf(request);
         ExecutionTurns turns = times?.Turns ?? RollingDowngrade.Turns(request, executors);
         SimDuration end = turns.Length.Times(turns.Split(executors).Length);
         yield return new(StepKind.Restart, executors, request.Inventory.To, SimDuration.Zero, end) { Turns = turns };
-        if (Verifiers(request) is not { } verifiers) yield break;
+        if (PlanVerifierStep(request) is not { } verifiers) yield break;
         yield return times is null ? verifiers
             : verifiers with { From = end, Until = times.LengthOf(times.Plan), AwaitsPrevious = true };
     }
 
     /// <summary>The verification nodes' step at its shortest; null if none restarts.</summary>
-    private static PlanStep? Verifiers(RunbookRequest request) => InBatches(request,
-        Changing(request).Where(node => node is { Role: Role.Verification, Weight: > 0 }), SimDuration.Zero,
+    private static PlanStep? PlanVerifierStep(RunbookRequest request) => InBatches(request,
+        NodesToRestart(request).Where(node => node is { Role: Role.Verification, Weight: > 0 }), SimDuration.Zero,
         RestartTimes.DefaultDowntime).SingleOrDefault();
 
     private static OperatorTask Describe(PlanStep step, RunbookRequest request)

@@ -47,21 +47,24 @@ internal static class NodeScripts
 
     public const string Fetching = "Fetch the tool";
 
-    /// <summary>What stands above every runbook.</summary>
+    /// <summary>The caution at the top of every runbook.</summary>
     public const string Caution = "This runbook is a draft: rehearse it on a test network first. FlowSim's runbooks "
         + "have not been used on a real network.";
 
     /// <summary>What the conditions of <see cref="StopText"/> mean by a node that works.</summary>
-    private const string Working = "A node 'works' if it is HEALTHY. While nothing is sealed, STALLED counts too, but "
+    private const string MeaningOfWorks =
+        "A node 'works' if it is HEALTHY. While nothing is sealed, STALLED counts too, but "
         + "for a consensus node only if the line 'votes' covers most of the new blocks.";
 
-    private const string Blind = "It cannot see whether other nodes accept a node's work, so the chain's progress "
+    private const string ScriptLimit =
+        "It cannot see whether other nodes accept a node's work, so the chain's progress "
         + "decides whether a rollout continues.";
 
     private const string AdminAddress = "localhost:9002", Metrics = "http://localhost:8080/metrics";
 
     /// <summary>The section that explains the script's answers.</summary>
-    public static SheetPart Answers => new("What do the script's answers mean?", $"{Untried} {Blind} {Working}")
+    public static SheetPart Answers =>
+        new("What do the script's answers mean?", $"{Untried} {ScriptLimit} {MeaningOfWorks}")
     {
         Table =
         [

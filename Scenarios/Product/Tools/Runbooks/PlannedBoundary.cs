@@ -61,6 +61,6 @@ internal sealed class PlannedBoundary
         }
 
         return new Height(head.Value
-            + (lead is null ? ByHeight.Frozen : request.ChainLengths.ViewsIn((long)Math.Max(0, lead.Value))));
+            + (lead is null ? ByHeight.FreezeLead : request.ChainLengths.ViewsIn((long)Math.Max(0, lead.Value))));
     }
 }

@@ -19,23 +19,23 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
 
     /// <summary>How long after the last phase that may be. ASSUMPTION: it allows for retries and slow sealing.
     /// </summary>
-    private static readonly TimeSpan Commit = TimeSpan.FromHours(1);
+    private static readonly TimeSpan CommitDelay = TimeSpan.FromHours(1);
 
     private readonly Inventory inventory = request.Inventory;
     private readonly FleetSchedule plan = request.Plan;
     private readonly RestartRule rule = new(request.Inventory, clusters);
-    private readonly double chunksPerSecond = PerSecond(request, clusters);
+    private readonly double chunksPerSecond = ChunksPerSecond(request, clusters);
 
     /// <summary>The applicable checks, most urgent first.</summary>
     public IReadOnlyList<(string Name, string Text)> All =>
     [
-        .. VersionChecks.Select(request, plan), .. ExecutionByOne(), .. StoppedByMany(), .. StoppedByOne(), .. Hurry(),
-        .. Keys(),
+        .. VersionChecks.Select(request, plan), .. CheckExecutionOperators(), .. CheckNetworkLimit(),
+        .. CheckOperatorLimits(), .. CheckShortWindow(), .. CheckDkg(),
     ];
 
     /// <summary>A warning if the restarts are expected to make the DKG fail; otherwise null.</summary>
-    public string? Fatal => Keyless >= request.Lengths.MayLackKeys * Consensus
-        ? FormattableString.Invariant($"The DKG fails: about {Keyless:0} of {Consensus} ")
+    public string? Fatal => RestartsDuringDkg >= request.Lengths.MayLackKeys * ConsensusCount
+        ? FormattableString.Invariant($"The DKG fails: about {RestartsDuringDkg:0} of {ConsensusCount} ")
             + "consensus nodes restart during it. The network stays live in epoch fallback mode (EFM) until governance "
             + "recovers it. Reschedule the upgrade."
         : null;
@@ -45,13 +45,14 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
     /// </remarks>
     internal string? RepairInDkg =>
         request is { At: { } at, Epoch: { IsFallback: false } epoch, IsShort: true, HasNodeSteps: true }
-        && Keyless == 0 && epoch.Until(at + AtRisk, request.Lengths)
-            .FirstOrDefault(ahead => ahead.KeysUntil + Commit > at) is { } near
-            ? FormattableString.Invariant($"The DKG runs from {near.KeysFrom:yyyy-MM-dd HH:mm} to ")
-                + FormattableString.Invariant($"{near.KeysUntil:HH:mm}, and on until its result is sealed. ")
+        && RestartsDuringDkg == 0 && epoch.Until(at + RepairPeriod, request.Lengths)
+            .FirstOrDefault(ahead => ahead.DkgEnd + CommitDelay > at) is { } near
+            ? FormattableString.Invariant($"The DKG runs from {near.DkgStart:yyyy-MM-dd HH:mm} to ")
+                + FormattableString.Invariant($"{near.DkgEnd:HH:mm}, and on until its result is sealed. ")
                 + "A repair in that time can restart all consensus nodes, and so cause epoch fallback mode (EFM). "
                 + "Reschedule the upgrade to start before "
-                + FormattableString.Invariant($"{near.KeysFrom - AtRisk:yyyy-MM-dd HH:mm}, ") + $"or once {Committed}."
+                + FormattableString.Invariant($"{near.DkgStart - RepairPeriod:yyyy-MM-dd HH:mm}, ")
+                + $"or once {Committed}."
             : null;
 
     /// <summary>A warning if consensus nodes restart in a long window that includes a DKG; otherwise null.</summary>
@@ -67,32 +68,33 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
         && plan.Restarting(Role.Consensus).All(node => node.Weight <= rule.WeightAboveQuorum());
 
     /// <summary>Chunks executed per second: each block has one per cluster, plus the system chunk.</summary>
-    public static double PerSecond(RunbookRequest request, int clusters) =>
+    public static double ChunksPerSecond(RunbookRequest request, int clusters) =>
         (clusters + 1) / request.Lengths.ViewTime.TotalSeconds;
 
     /// <summary>How long after the start a repair may restart consensus nodes.</summary>
-    private TimeSpan AtRisk => TimeSpan.FromSeconds((Length + ProcedureStudy.RecordedOutage).TotalSeconds);
+    private TimeSpan RepairPeriod => TimeSpan.FromSeconds((Length + ProcedureStudy.RecordedOutage).TotalSeconds);
 
     /// <summary>The window, or the schedule if that is longer.</summary>
     private SimDuration Length => SimDuration.Max(request.Window, request.Strategy.OpenFor(request));
 
     private string[] DkgsInLongWindow => request is { At: { } from, Epoch: { IsFallback: false } epoch, IsShort: false }
         ? [.. epoch.Until(from.AddSeconds(Length.TotalSeconds), request.Lengths)
-            .Where(ahead => ahead.KeysUntil + Commit > from).Select(ahead => FormattableString.Invariant(
-                $"{ahead.KeysFrom:yyyy-MM-dd HH:mm} to {ahead.KeysUntil:HH:mm}"))]
+            .Where(ahead => ahead.DkgEnd + CommitDelay > from).Select(ahead => FormattableString.Invariant(
+                $"{ahead.DkgStart:yyyy-MM-dd HH:mm} to {ahead.DkgEnd:HH:mm}"))]
         : [];
 
-    private int Consensus => inventory.NodesOf(Role.Consensus).Count();
+    private int ConsensusCount => inventory.NodesOf(Role.Consensus).Count();
 
     /// <summary>The expected number of consensus nodes that restart during the DKG.</summary>
-    private double Keyless
+    private double RestartsDuringDkg
     {
         get
         {
-            if (request is not { At: { } at, Epoch: { } epoch } || ConsensusRestarts is not { } duty) return 0;
-            DateTime first = at.AddSeconds(duty.From.TotalSeconds), last = at.AddSeconds(duty.Until.TotalSeconds);
+            if (request is not { At: { } at, Epoch: { } epoch } || ConsensusRestarts is not { } restarts) return 0;
+            DateTime first = at.AddSeconds(restarts.From.TotalSeconds),
+                last = at.AddSeconds(restarts.Until.TotalSeconds);
             return plan.Restarting(Role.Consensus).Count
-                * Math.Max(0, (Earlier(last, epoch.KeysUntil) - Later(first, epoch.KeysFrom)) / (last - first));
+                * Math.Max(0, (Earlier(last, epoch.DkgEnd) - Later(first, epoch.DkgStart)) / (last - first));
         }
     }
 
@@ -100,13 +102,13 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
     private PlanStep? ConsensusRestarts =>
         plan.Steps.FirstOrDefault(step => step.Kind == StepKind.Restart && step.Roles.Contains(Role.Consensus));
 
-    private IEnumerable<(string, string)> ExecutionByOne()
+    private IEnumerable<(string, string)> CheckExecutionOperators()
     {
         if (request.IsRollingDowngrade) yield break;
         int all = inventory.NodesOf(Role.Execution).Count();
         IEnumerable<NodeSpec> changing = plan.Steps.SelectMany(step => step.Nodes).Distinct();
         foreach (IGrouping<string, NodeSpec> group in ByOperator(Role.Execution)
-            .Where(ownGroup => ownGroup.Intersect(changing).Count() > 1))
+            .Where(ofOperator => ofOperator.Intersect(changing).Count() > 1))
             yield return ("One operator, several execution nodes", FormattableString.Invariant(
                 $"{group.Key} runs {group.Count()} of {all}. Two nodes on the wrong version can cause an execution ")
                     + FormattableString.Invariant($"fork, ")
@@ -114,7 +116,7 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
     }
 
     /// <summary>States the network's limit, which operators who each keep to their own can still exceed.</summary>
-    private IEnumerable<(string, string)> StoppedByMany()
+    private IEnumerable<(string, string)> CheckNetworkLimit()
     {
         int max = rule.MaxTogether(Role.Consensus);
         if (ConsensusRestarts is { Batches: [] } && plan.Restarting(Role.Consensus).Count > max)
@@ -124,18 +126,18 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
     }
 
     /// <summary>Warns of operators who could cause a stall by restarting all their nodes at once.</summary>
-    private IEnumerable<(string, string)> StoppedByOne() =>
-        from ownGroup in plan.Steps.SelectMany(step => step.Limits)
+    private IEnumerable<(string, string)> CheckOperatorLimits() =>
+        from ofOperator in plan.Steps.SelectMany(step => step.Limits)
             .GroupBy(limit => limit.Nodes[0].Operator)
-        let most = Words.List([.. ownGroup.Select(limit => RestartText.Nodes(limit.MaxOffline, limit.Nodes[0].Role))])
+        let most = Words.List([.. ofOperator.Select(limit => RestartText.Nodes(limit.MaxOffline, limit.Nodes[0].Role))])
         select ("Restart in batches",
-            $"{ownGroup.Key} may have at most {most} offline at a time, or the network may stall.");
+            $"{ofOperator.Key} may have at most {most} offline at a time, or the network may stall.");
 
     /// <summary>
     /// The probability that sealing halts if verification nodes restart throughout the upgrade window. It assumes that
     /// <see cref="ByHeight.Sensitivity"/> of the chunks change. Superseded by <see cref="HaltRisk"/>.
     /// </summary>
-    public double Unsealed
+    public double SealingHaltChance
     {
         get
         {
@@ -151,17 +153,17 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
 
     /// <summary>An upper bound on the probability that simultaneous restarts of consensus nodes stall finalization.
     /// Each node restarts at a random time.</summary>
-    public double Unfinal
+    public double StallChance
     {
         get
         {
-            if (ConsensusRestarts is not { } duty) return 0;
-            NodeSpec[] late = [.. plan.Restarting(Role.Consensus).OrderByDescending(node => node.Weight)];
-            int restarting = late.Length;
+            if (ConsensusRestarts is not { } restarts) return 0;
+            NodeSpec[] heaviestFirst = [.. plan.Restarting(Role.Consensus).OrderByDescending(node => node.Weight)];
+            int restarting = heaviestFirst.Length;
             int spare = Enumerable.Range(0, restarting + 1)
-                .Last(off => RestartRule.WeightOf(late.Take(off)) <= rule.WeightAboveQuorum());
+                .Last(off => RestartRule.WeightOf(heaviestFirst.Take(off)) <= rule.WeightAboveQuorum());
             if (restarting == spare) return 0;
-            double share = Math.Min(1, RestartSeconds / (duty.Until - duty.From).TotalSeconds);
+            double share = Math.Min(1, RestartSeconds / (restarts.Until - restarts.From).TotalSeconds);
             return Math.Min(1, Math.Exp(SpecialFunctions.BinomialLn(restarting, spare + 1) + Math.Log(spare + 1)
                 + spare * Math.Log(share)));
         }
@@ -170,17 +172,18 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
     /// <summary>Warns if the window is so short that all verifiers of a chunk are likely to be offline at once.
     /// </summary>
     /// <remarks>Skipped for an HCU, where a longer window would make halts more likely.</remarks>
-    private IEnumerable<(string, string)> Hurry()
+    private IEnumerable<(string, string)> CheckShortWindow()
     {
         int all = inventory.NodesOf(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
         double off = restarting * RestartSeconds / request.Window.TotalSeconds;
         if (off >= restarting || request.Strategy is ByHeight or NodeByNode) yield break;
-        double waits = chunksPerSecond * request.Window.TotalSeconds * AllAmong((int)Math.Round(off), all);
-        if (waits < 1) yield break;
+        double stalledChunks = chunksPerSecond * request.Window.TotalSeconds * AllAmong((int)Math.Round(off), all);
+        if (stalledChunks < 1) yield break;
         yield return ("Short window", FormattableString.Invariant(
             $"If {restarting} verification nodes restart in {Words.Time(request.Window)}, about {off:0} are offline ")
                 + FormattableString.Invariant($"at ")
-            + FormattableString.Invariant($"a time. About {waits:0} chunks then have no verifier online, and sealing ")
+            + FormattableString.Invariant(
+                $"a time. About {stalledChunks:0} chunks then have no verifier online, and sealing ")
             + "stalls until one is back. Doubling the window cuts that to 25 %.");
     }
 
@@ -193,12 +196,12 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
 
     /// <summary>Warns about the DKG: a consensus node that restarts during it has no random beacon key in the next
     /// epoch. A spork begins a new epoch with its own keys, so it needs no warning.</summary>
-    private IEnumerable<(string, string)> Keys()
+    private IEnumerable<(string, string)> CheckDkg()
     {
         if (!request.HasNodeSteps) yield break;
         const string name = "Distributed key generation (DKG)";
         EpochLengths lengths = request.Lengths;
-        string phase = Words.Time(lengths.SecondsOf(lengths.KeyViews));
+        string phase = Words.Time(lengths.SecondsOf(lengths.DkgViews));
         if (request.Epoch is not { } epoch)
         {
             yield return (name, $"It takes {phase}, and starts "
@@ -227,13 +230,14 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
         else
         {
             yield return (name, FormattableString.Invariant(
-                $"It runs from {epoch.KeysFrom:yyyy-MM-dd HH:mm} to {epoch.KeysUntil:HH:mm}, and the epoch ends ")
-                + FormattableString.Invariant($"on {epoch.Ends:yyyy-MM-dd HH:mm}. ") + (Keyless == 0
+                $"It runs from {epoch.DkgStart:yyyy-MM-dd HH:mm} to {epoch.DkgEnd:HH:mm}, and the epoch ends ")
+                + FormattableString.Invariant($"on {epoch.Ends:yyyy-MM-dd HH:mm}. ") + (RestartsDuringDkg == 0
                 ? "The plan restarts no consensus node during it, but a repair can: see 'Clear the fork'. "
                     + "Check again if the upgrade is rescheduled."
-                : FormattableString.Invariant($"About {Keyless:0} of {Consensus} consensus nodes restart ")
+                : FormattableString.Invariant(
+                    $"About {RestartsDuringDkg:0} of {ConsensusCount} consensus nodes restart ")
                     + $"during it and get no random beacon key{(Fatal is null ? "" : ", so the DKG fails")}. Start the "
-                    + FormattableString.Invariant($"upgrade after {epoch.KeysUntil:HH:mm}, ")
+                    + FormattableString.Invariant($"upgrade after {epoch.DkgEnd:HH:mm}, ")
                     + $"and only once {Committed}."));
         }
     }
@@ -243,8 +247,8 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
     private static DateTime Later(DateTime a, DateTime b) => a > b ? a : b;
 
     /// <summary>The probability that all verifiers of a chunk belong to a subset of the given size.</summary>
-    public static double AllAmong(int some, int of) =>
-        Enumerable.Range(0, PerChunk).Aggregate(1.0, (chance, i) => chance * Math.Max(0, some - i) / (of - i));
+    public static double AllAmong(int subset, int total) =>
+        Enumerable.Range(0, PerChunk).Aggregate(1.0, (chance, i) => chance * Math.Max(0, subset - i) / (total - i));
 
     private IEnumerable<IGrouping<string, NodeSpec>> ByOperator(Role role) =>
         inventory.NodesOf(role).GroupBy(node => node.Operator);

@@ -8,7 +8,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Chooses the HCU procedure that holds under every condition.</summary>
+/// <summary>Chooses the HCU procedure that stays closest to the best under every adverse condition.</summary>
 /// <remarks>Nobody knows how likely each condition is, so the rule is minimax regret. A procedure's regret under a
 /// condition is its expected downtime minus that of the best procedure there. Emergency sealing turns halts into
 /// unverified seals, which cost little time, so then only the procedures with the fewest failed runs compete.</remarks>
@@ -28,7 +28,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
 
     /// <summary>The procedures whose largest regret is not significantly above the best one's.</summary>
     public IEnumerable<VerifierTiming> Rivals => Eligible.Where(timing => timing != Best && !Regrets(timing, Shares)
-        .Any(theirs => Regrets(Best, Shares).All(values => Estimate.OfMean(Minus(theirs, values), "s")!.Low > 0)));
+        .Any(theirs => Regrets(Best, Shares).All(values => Estimate.OfMean(Subtract(theirs, values), "s")!.Low > 0)));
 
     /// <summary>The runbook's section that compares the procedures.</summary>
     public SheetPart Part => new("Why this procedure?",
@@ -94,7 +94,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     public bool Covers(double share) => Share == share
         || (Share > share && RunsWith(Best).All(cell => cell.Risk(Share).Value == 0));
 
-    private static double[] Minus(double[] values, double[] others) => [.. values.Zip(others, (a, b) => a - b)];
+    private static double[] Subtract(double[] values, double[] others) => [.. values.Zip(others, (a, b) => a - b)];
 
     private VerifierTiming BestAt(params double[] shares) => Eligible.MinBy(timing => MaxRegret(timing, shares))!;
 
@@ -105,7 +105,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
         from share in shares
         from outage in (SimDuration[])[ProcedureStudy.Outage, ProcedureStudy.RecordedOutage]
         from runs in RunsWith(timing)
-        select Minus(runs.Downtimes(share, outage), Cells.Where(cell => cell.Stress == runs.Stress)
+        select Subtract(runs.Downtimes(share, outage), Cells.Where(cell => cell.Stress == runs.Stress)
             .Select(cell => cell.Downtimes(share, outage)).MinBy(Enumerable.Average)!);
 
     private string Lead()
@@ -143,8 +143,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     {
         yield return Lead();
         foreach (string sentence in SymptomsOfBest()) yield return sentence;
-        if (Rivals.Select(timing => $"'{timing.Name}'").ToArray() is [_, ..] open)
-            yield return $"{Words.Count(Cells[0].Runs.Count, "seed")} do not separate it from {Words.List(open)}.";
+        if (Rivals.Select(timing => $"'{timing.Name}'").ToArray() is [_, ..] rivals)
+            yield return $"{Words.Count(Cells[0].Runs.Count, "seed")} do not separate it from {Words.List(rivals)}.";
         if (Shares.Length > 1)
         {
             yield return (IsShareKnown ? "That holds up to the upper confidence limit of the measured share."

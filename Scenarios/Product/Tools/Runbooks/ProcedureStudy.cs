@@ -40,13 +40,13 @@ internal sealed class ProcedureStudy(RunbookRequest request)
     private static readonly SimDuration Lead = SimDuration.FromSeconds(80);
 
     /// <summary>The time after the last restart in which a halt shows. Emergency sealing needs it twice.</summary>
-    private static readonly SimDuration Rest = SimDuration.FromSeconds(120);
+    private static readonly SimDuration ObservationTime = SimDuration.FromSeconds(120);
 
     private readonly NodeSpec[] restarting =
         [.. request.Plan.Restarting(Role.Verification).Where(node => node.Weight > 0)];
 
     /// <summary>How many verification nodes already run the release, and keep it.</summary>
-    private int Early => Staked(Role.Verification) - restarting.Length;
+    private int EarlyVerifiers => CountStaked(Role.Verification) - restarting.Length;
 
     /// <summary>The share of changed chunks, in millionths. Emergency sealing needs direct runs, which cover only one
     /// share, so an unknown release then changes every chunk.</summary>
@@ -64,8 +64,8 @@ internal sealed class ProcedureStudy(RunbookRequest request)
         IReadOnlyList<VerifierTiming> timings = request.Chosen is { } verifierTiming
             ? [verifierTiming] : VerifierTiming.Candidates(request);
         (VerifierTiming Timing, StressCondition Stress)[] cells =
-            [.. from timing in timings from strain in StressCondition.All.Skip(1) select (timing, strain)];
-        YamlMapping[] scenarios = [Healthy(timings), .. cells.Select(cell => Cell(cell.Timing, cell.Stress))];
+            [.. from timing in timings from stress in StressCondition.All.Skip(1) select (timing, stress)];
+        YamlMapping[] scenarios = [BuildHealthyStudy(timings), .. cells.Select(cell => Cell(cell.Timing, cell.Stress))];
         if (simulate(scenarios) is not { } outcomes) return null;
         ProcedureComparison compared = new(Share,
         [
@@ -87,7 +87,7 @@ internal sealed class ProcedureStudy(RunbookRequest request)
     public YamlMapping Cell(VerifierTiming timing, StressCondition stress)
     {
         (SimDuration height, SimDuration delay) = (Lead + timing.Before, stress.Late ?? SimDuration.Zero);
-        int late = stress.Late is null ? 0 : restarting.CountBy(node => node.Operator)
+        int lateVerifiers = stress.Late is null ? 0 : restarting.CountBy(node => node.Operator)
             .Select(pair => pair.Value).DefaultIfEmpty().Max();
         string version = PlannedChange.NewVersion(isPatch: false);
         PlannedChange change = new(version, HeightAt(height), Share)
@@ -100,17 +100,18 @@ internal sealed class ProcedureStudy(RunbookRequest request)
             .With(HaltRiskFormat.Key.Key, request.ChangesSystemChunk ? null : HaltRiskFormat.Word) with
         {
             Drain = !timing.Drains ? null
-                : Mapping(("window", timing.After), ("absent-verifiers", late), ("absent-for", stress.Late)),
+                : Mapping(("window", timing.After), ("absent-verifiers", lateVerifiers), ("absent-for", stress.Late)),
             Rollouts =
             [
-                .. Restarts(0, Early, SimDuration.FromSeconds(1), SimDuration.Zero),
-                .. Restarts(Early, timing.Drains ? 0 : restarting.Length - late, Lead, timing.Before + timing.After),
-                .. Restarts(Staked(Role.Verification) - late, timing.Drains ? 0 : late, Lead + delay,
+                .. Restarts(0, EarlyVerifiers, SimDuration.FromSeconds(1), SimDuration.Zero),
+                .. Restarts(EarlyVerifiers, timing.Drains ? 0 : restarting.Length - lateVerifiers, Lead,
                     timing.Before + timing.After),
+                .. Restarts(CountStaked(Role.Verification) - lateVerifiers, timing.Drains ? 0 : lateVerifiers,
+                    Lead + delay, timing.Before + timing.After),
             ],
         };
         SimDuration length = height + timing.After + delay + (stress.Downtime ?? SimDuration.Zero)
-            + Rest.Times(request.EmergencySealing is true ? 2 : 1);
+            + ObservationTime.Times(request.EmergencySealing is true ? 2 : 1);
         YamlNode[] images = [plan.Image("old", PlannedChange.OldVersion, false), plan.Image("new", version, true)];
         return Scenario($"{timing.Name}-{stress.Name}", $"What if verifiers restart {timing.Text}? {stress.Heading}.",
             Math.Max(MinSeeds, request.Seeds)).With(Mapping(
@@ -124,26 +125,26 @@ internal sealed class ProcedureStudy(RunbookRequest request)
         Mapping(("name", name), (StudyFormat.Key.Key, keys));
 
     /// <summary>The study of all procedures on a healthy network.</summary>
-    private YamlMapping Healthy(IEnumerable<VerifierTiming> timings) => Scenario("procedures",
+    private YamlMapping BuildHealthyStudy(IEnumerable<VerifierTiming> timings) => Scenario("procedures",
         "Which procedure loses the least time on a healthy network?", Math.Max(MinSeeds, request.Seeds)).With(Mapping(
             ("decides", List(DivergenceMetrics.SealingLost.Name)),
             (StudyFormat.Key.Key, Study(Affected, Diagnosis).With(Mapping(
                 ("rollout", Mapping(("roles", "execution-and-verification"), ("waves", 1), ("over", "1m"))),
                 (HaltRiskFormat.Key.Key, request.ChangesSystemChunk ? null : HaltRiskFormat.Word)))),
             ("sets", timings.Select(timing => Set(timing.Name, timing.Written.With("early",
-                Early > 0 ? Mapping(("before", timing.Before + EarlyBy)) : null))))));
+                EarlyVerifiers > 0 ? Mapping(("before", timing.Before + EarlyBy)) : null))))));
 
     private YamlMapping Study(long affected, SimDuration diagnosis) => Mapping(
         ("strategies", List(request.Strategy.Name)),
         ("change", Mapping(("chunks-affected", Scalars.Percent.TextOf(affected)),
             (ImageFormat.SystemChunk.Key, request.ChangesSystemChunk))),
-        ("verifiers", "by-operator"), ("early", Early > 0 ? Mapping(("verification", Early)) : null),
+        ("verifiers", "by-operator"), ("early", EarlyVerifiers > 0 ? Mapping(("verification", EarlyVerifiers)) : null),
         ("operators", ByHeight.Scripts), (RunbookFormat.Key, Mapping(("diagnosis", diagnosis))));
 
     /// <summary>The study that stress-tests a procedure with staged releases, restores and joining nodes.</summary>
     private YamlMapping Precautions(VerifierTiming best) => Scenario("precautions",
         "Do staging, restores and joins make execution nodes diverge?",
-        Math.Clamp(MinSeeds, request.FewerSeeds, request.Seeds)).With(Mapping(
+        Math.Clamp(MinSeeds, request.SeedsPerVariant, request.Seeds)).With(Mapping(
             // Restores this frequent would leave no node to seal if each loaded its state for minutes.
             ("processing", Mapping(("load-state", "8s"))), ("decides", List(WindowMetrics.Diverged.Name)),
             (StudyFormat.Key.Key, Study(Math.Max(request.ChunksAffected, 10_000), FailureCause.Diagnosis)
@@ -161,12 +162,13 @@ internal sealed class ProcedureStudy(RunbookRequest request)
 
     private long HeightAt(SimDuration time) => (long)request.Lengths.ViewsIn((long)time.TotalSeconds);
 
-    private int Staked(Role role) => request.Inventory.NodesOf(role).Count(node => node.Weight > 0);
+    private int CountStaked(Role role) => request.Inventory.NodesOf(role).Count(node => node.Weight > 0);
 
     private YamlMapping Scenario(string name, string question, int seeds) => Mapping(("name", name),
         ("question", Quoted(question)), ("profile", request.Profile),
-        ("nodes", Mapping(("consensus", 5), ("collection", request.Clusters), ("execution", Staked(Role.Execution)),
-            ("verification", Staked(Role.Verification)), ("access", 1))),
+        ("nodes", Mapping(("consensus", 5), ("collection", request.Clusters),
+            ("execution", CountStaked(Role.Execution)), ("verification", CountStaked(Role.Verification)),
+            ("access", 1))),
         ("pipeline", Mapping(("clusters", request.Clusters), ("workload", Mapping(("rate", request.TransactionRate))),
             ("switches", Mapping(("ledger", "service"),
                 ("emergency-sealing", request.EmergencySealing is true ? EmergencyCases.OneNode : null))))),

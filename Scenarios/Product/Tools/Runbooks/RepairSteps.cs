@@ -50,11 +50,11 @@ internal static class RepairSteps
         RunbookRequest? request) => "A verification node that rejected chunks of a diverged "
         + $"node, or of the other version, '{NodeScripts.Unapproved}' until it restarts. Once those blocks are sealed, "
         + "restart such nodes one at a time on the coordinator's word, and call if one reports a new chunk fault."
-        + $"{Stopping(request, Role.Verification)} Those that wait for this restart count as working. "
+        + $"{DescribeStopRule(request, Role.Verification)} Those that wait for this restart count as working. "
         + $"With any other node, repeat the check while LAGGING improves, or else go to '{StallSteps.Question}'";
 
     /// <summary>When working nodes of some roles may stop, with a leading space; empty without an upgrade.</summary>
-    private static string Stopping(RunbookRequest? request, params Role[] roles) =>
+    private static string DescribeStopRule(RunbookRequest? request, params Role[] roles) =>
         request is null ? "" : string.Concat(roles.Select(role => $" {StopText.Condition(request.RestartRule, role)}"));
 
     /// <summary>Null for a step that depends on the versions, which the cause's remedy describes.</summary>
@@ -91,7 +91,7 @@ internal static class RepairSteps
             "In the epoch phase 'setup', first get governance's consent: this step then causes epoch fallback mode "
                 + $"(EFM). Stop every consensus node once. If it has logged '{Fork}', run this. Start it again, and "
                 + "restore its live settings. If finalization has halted, all nodes do so together. If it is live, "
-                + $"they wait for the coordinator's word.{Stopping(request, Role.Consensus)}",
+                + $"they wait for the coordinator's word.{DescribeStopRule(request, Role.Consensus)}",
             "util remove-execution-fork --datadir PROTOCOL_DIR",
             "'execution fork removed' or 'no execution fork was found', and the node stays up.",
             $"If it exits with '{Fork}', run this and start it again. After '{CommonSteps.KeyMissing}', go to "
@@ -102,19 +102,19 @@ internal static class RepairSteps
             (request?.Strategy is ByHeight ? "HEALTHY, or a node on the old version stops at the height." : "HEALTHY.")
                 + " Loading the state takes minutes: wait for it before you repeat any step.",
             "After DIVERGED, copy the state of a node that matches the seal.")],
-        RunbookStep.FinishUpgrade => [new("Finish", Actor.All, Finishing(request), NodeScripts.State, "HEALTHY.",
+        RunbookStep.FinishUpgrade => [new("Finish", Actor.All, DescribeFinish(request), NodeScripts.State, "HEALTHY.",
             AfterLastCheck(request))],
         RunbookStep.RepairInTurn => [new("Repair in turn", "execution and verification operators",
             "Roll back and re-execute each diverged node at once, also while you wait for a fix. Restart the others "
                 + "that need another version or a rollback one at a time in each role."
-                + Stopping(request, Role.Execution, Role.Verification), NodeScripts.State,
+                + DescribeStopRule(request, Role.Execution, Role.Verification), NodeScripts.State,
             "HEALTHY, before the next node stops.",
             "If sealing stops, take the steps for a stall.")],
         RunbookStep.EmergencySeal => [new("Seal without approvals", "one consensus operator",
             $"This can seal an incorrect result for good. First have '{StallSteps.Comparing}' done: two execution "
                 + "nodes must have unsealed results, none may print DISAGREES or DIVERGED, and none may have run the "
                 + "wrong version for an unsealed block. Then restart one consensus node with "
-                + $"--emergency-sealing-active.{Stopping(request, Role.Consensus)}",
+                + $"--emergency-sealing-active.{DescribeStopRule(request, Role.Consensus)}",
             NodeScripts.State,
             "'seals without approvals' rises. Once the height is sealed, the remaining verification nodes upgrade. "
                 + "Remove the flag only when all have, and that count has stopped rising. That restart has the same "
@@ -158,7 +158,7 @@ internal static class RepairSteps
                 + "EMPTY_DIR", "'successfully trimmed WAL', and an older checkpoint remains.", Backup);
     }
 
-    private static string Finishing(RunbookRequest? request) => IsRolling(request)
+    private static string DescribeFinish(RunbookRequest? request) => IsRolling(request)
         ? "Check every node that was restarted, and every execution node."
         : "Unless the upgrade is called off, give reverted nodes the new or fixed version. A verification node "
             + "re-verifies with it, on another fresh copy of that backup, once the block before the height is sealed. "

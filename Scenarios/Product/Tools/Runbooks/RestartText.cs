@@ -47,8 +47,8 @@ internal static class RestartText
     public static IEnumerable<(string Name, string Text)> Overrun(RunbookRequest request)
     {
         if (request.Strategy is not NodeByNode || request.Plan.End <= request.Window) yield break;
-        yield return ("The window is too short", $"The schedule takes {RollingText.Exact(request.Plan.End)}, not "
-            + $"{RollingText.Exact(request.Window)}. Keep every wait and every limit all the same.");
+        yield return ("The window is too short", $"The schedule takes {RollingText.Duration(request.Plan.End)}, not "
+            + $"{RollingText.Duration(request.Window)}. Keep every wait and every limit all the same.");
     }
 
     /// <summary>A fault may show only minutes after a node's first check; empty if neither role restarts.</summary>

@@ -41,7 +41,7 @@ internal static class RollingDowngrade
         NodeSpec? node = plan.InTurns?.Nodes
             .LastOrDefault(candidate => plan.Inventory.Current(candidate).CompareTo(plan.Previous) == 0);
         if (node is null) yield break;
-        UpgradePlan struck = WithBug(planned.Upgrade, ("chance", 1), ("from-height", DivergedAt),
+        UpgradePlan diverged = WithBug(planned.Upgrade, ("chance", 1), ("from-height", DivergedAt),
             ("below-height", DivergedAt + 1), ("of", UpgradePlan.Named([node.Name])));
         string condition = $"If {node.Name} has diverged under {plan.Previous}, and";
         SimDuration rollback = Repair + plan.InTurns!.Turns!.Restart;
@@ -49,10 +49,10 @@ internal static class RollingDowngrade
             - 1 > ReceiptsPerSeal;
         // With a spare node, the loading overlaps the other nodes' turns.
         if (!hasSpare) rollback += reload;
-        UpgradePlan around = struck with { Rollouts = plan.Rollouts(hasSpare ? start : start + rollback, node) };
+        UpgradePlan withoutNode = diverged with { Rollouts = plan.Rollouts(hasSpare ? start : start + rollback, node) };
         yield return planned.Variant(
-            Repaired, $"{condition} is rolled back", around.With(RunbookFormat.Key, repair), rollback);
-        yield return planned.Variant(Reinstalled, $"{condition} only gets {plan.Inventory.To}", struck);
+            Repaired, $"{condition} is rolled back", withoutNode.With(RunbookFormat.Key, repair), rollback);
+        yield return planned.Variant(Reinstalled, $"{condition} only gets {plan.Inventory.To}", diverged);
     }
 
     private static UpgradePlan WithBug(UpgradePlan upgrade, params IReadOnlyList<(string, object?)> keys) =>

@@ -23,7 +23,7 @@ internal static class RollingSteps
                 + $"of all roles. {StallSteps.GoThere}");
         yield return new("Restart and soak", Actor.Owner,
             $"Restart with {request.Inventory.To}. Let the node run until the end of its turn, and for at least "
-                + $"{RollingText.Exact(rolling.Soak)} after its first HEALTHY.", NodeScripts.State,
+                + $"{RollingText.Duration(rolling.Soak)} after its first HEALTHY.", NodeScripts.State,
             "HEALTHY by the time in the table.",
             "If it is only late, all later times move by as much. If it exits or prints DIVERGED, call at once.");
     }

@@ -10,20 +10,20 @@ internal static class RollingText
     public const string Order = "In which order do execution nodes restart?";
 
     /// <summary>Which bugs the soak finds in the window.</summary>
-    public static IEnumerable<(string Name, string Text)> Reach(RunbookRequest request, RollingTimes times)
+    public static IEnumerable<(string Name, string Text)> DescribeCoverage(RunbookRequest request, RollingTimes times)
     {
-        string window = Exact(request.Window);
+        string window = Duration(request.Window);
         double chunks = times.Plan.Soak.TotalSeconds * times.ChunksPerSecond;
-        string finds = Invariant($"A soak of {Exact(times.Plan.Soak)} has about {chunks:N0} chunks. With 98 % ")
+        string finds = Invariant($"A soak of {Duration(times.Plan.Soak)} has about {chunks:N0} chunks. With 98 % ")
             + $"probability, it finds a bug that affects {Share(times.Plan.ShareFound(times.ChunksPerSecond))} of "
             + "them at random. It can miss a rarer bug, or one that needs a longer uptime or a periodic job. Such a "
             + "bug can halt the network, or get an incorrect result sealed.";
         string missed = times.Wanted is { } wanted && wanted != times.Plan
             ? $"{window} is too short to find a bug in {ProcedureComparison.Percent(request.BugShare!.Value)} of "
-                + $"chunks, which needs a window of {Exact(times.LengthOf(wanted))}. "
+                + $"chunks, which needs a window of {Duration(times.LengthOf(wanted))}. "
             : "";
         yield return ("Which bugs the plan finds", missed + finds);
-        if (Unprotected(request.Inventory) is { } why) yield return ("Finding a bug may not prevent a halt", why);
+        if (WhyUnprotected(request.Inventory) is { } why) yield return ("Finding a bug may not prevent a halt", why);
     }
 
     /// <summary>A share, rounded up to two digits, so that it promises no more than is found.</summary>
@@ -35,7 +35,7 @@ internal static class RollingText
     }
 
     /// <summary>A duration to the minute, as in <c>2 days 3 h 5 min</c>.</summary>
-    public static string Exact(SimDuration time)
+    public static string Duration(SimDuration time)
     {
         var span = TimeSpan.FromSeconds(time.TotalSeconds);
         if (span.Days < 2) return Words.Time(time);
@@ -48,7 +48,7 @@ internal static class RollingText
     {
         ExecutionTurns turns = step.Turns!;
         string unit = request.At is null ? "time after the start" : "UTC";
-        string Time(SimDuration at) => request.At is null ? Exact(at) : request.Clock.Time(at);
+        string Time(SimDuration at) => request.At is null ? Duration(at) : request.Clock.Time(at);
         IReadOnlyList<string> Row(NodeSpec node, int turn)
         {
             SimDuration from = turns.Length.Times(turn);
@@ -59,7 +59,7 @@ internal static class RollingText
 
         string[] heads = turns.Plan is null ? [$"Caught up by ({unit})"]
             : [$"Restart not before ({unit})", "Caught up by", "End of the turn"];
-        SheetPart part = new(Order, Pace(step, turns))
+        SheetPart part = new(Order, DescribeOrder(step, turns))
         {
             Table = [["Turn", "Node", "Operator", .. heads],
                 .. turns.Split(step.Nodes).SelectMany((nodes, turn) => nodes.Select(node => Row(node, turn)))],
@@ -70,7 +70,7 @@ internal static class RollingText
     }
 
     /// <summary>Why a bug can halt the network although the soak finds it; null if it cannot.</summary>
-    private static string? Unprotected(Inventory inventory)
+    private static string? WhyUnprotected(Inventory inventory)
     {
         NodeSpec[] all = [.. inventory.NodesOf(Role.Execution).Where(node => node.Weight > 0)];
         if (all.Length == 2) return "A seal needs both execution nodes, so sealing halts if one diverges.";
@@ -81,7 +81,7 @@ internal static class RollingText
                 + "that there was no such soak.";
     }
 
-    private static string Pace(PlanStep step, ExecutionTurns turns)
+    private static string DescribeOrder(PlanStep step, ExecutionTurns turns)
     {
         if (turns.Plan is not null) return "One at a time in the whole network, each on the coordinator's word.";
         string trusted = $"two nodes on {step.Version} are HEALTHY";

@@ -14,7 +14,8 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
     /// <summary>Whether time is compressed. Only stalls then have a real length, and delays do not.</summary>
     private readonly bool isCompressed = request.Factor > 1;
 
-    public SheetPart[] All => isCompressed ? [Wrong(), Hangs()] : [Pause(), Wrong(), Hangs()];
+    public SheetPart[] All => isCompressed ? [BuildDivergencePart(), BuildVariantsPart()]
+        : [BuildDisruptionPart(), BuildDivergencePart(), BuildVariantsPart()];
 
     /// <summary>What a rolling plan did under each simulated bug; empty for other strategies.</summary>
     public string UnderBugs => request.Strategy is not NodeByNode ? "" : string.Join(' ', outcomes
@@ -34,7 +35,7 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
     private static string OfRuns(int count, RunbookResult outcome) =>
         FormattableString.Invariant($"{count} of {Words.Count(outcome.Runs.Count, "run")}");
 
-    private SheetPart WrongBeforeDowngrade()
+    private SheetPart BuildDowngradePart()
     {
         IEnumerable<string> endings = outcomes
             .Where(result => result.Scenario.Name is RollingDowngrade.Repaired or RollingDowngrade.Reinstalled)
@@ -45,41 +46,42 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
         { IsSimulated = true };
     }
 
-    private SheetPart Pause()
+    private SheetPart BuildDisruptionPart()
     {
         RunbookResult[] choices =
             [.. outcomes.Where(outcome => outcome == Planned || outcome.Scenario.Choice.Length > 0)];
-        int n = Planned.Runs.Count;
-        return new SheetPart("How long is the disruption?", string.Join(" ", choices.Select(Back))
-            + (choices.Any(choice => choice.Stuck > 0 && Normal(choice).IsOver)
+        int runCount = Planned.Runs.Count;
+        return new SheetPart("How long is the disruption?", string.Join(" ", choices.Select(DescribeRecovery))
+            + (choices.Any(choice => choice.Stuck > 0 && RecoveryOf(choice).IsOver)
                 ? " These are medians; a halt lasts far longer." : ""))
         {
             Table =
             [
-                ["As planned, delayed for", .. n == 1 ? (string[])["In the one run"] :
+                ["As planned, delayed for", .. runCount == 1 ? (string[])["In the one run"] :
                 [
-                    FormattableString.Invariant($"Median of {n} runs"), n < 10 ? "Maximum" : "90th percentile",
+                    FormattableString.Invariant($"Median of {runCount} runs"),
+                    runCount < 10 ? "Maximum" : "90th percentile",
                 ]],
                 .. ((ReadOnlySpan<(string, MetricDefinition)>)
                 [
                     ("Finalization", DivergenceMetrics.FinalityNormalAfter),
                     ("Execution", DivergenceMetrics.ExecutionNormalAfter),
                     ("Sealing", DivergenceMetrics.SealingNormalAfter),
-                ]).ToArray().Select(IReadOnlyList<string> (layer) => n == 1
-                    ? [layer.Item1, Planned.HalfText(layer.Item2)]
-                    : [layer.Item1, Planned.HalfText(layer.Item2), Planned.MostText(layer.Item2)]),
+                ]).ToArray().Select(IReadOnlyList<string> (layer) => runCount == 1
+                    ? [layer.Item1, Planned.MedianText(layer.Item2)]
+                    : [layer.Item1, Planned.MedianText(layer.Item2), Planned.TailText(layer.Item2)]),
             ],
             IsSimulated = true,
         };
     }
 
     /// <summary>A sentence on how long execution is delayed and when the network is back to normal.</summary>
-    private static string Back(RunbookResult outcome)
+    private static string DescribeRecovery(RunbookResult outcome)
     {
         string condition = outcome.Scenario.Choice.Length > 0 ? $"{outcome.Scenario.Choice}, execution" : "Execution";
-        return $"{condition} is delayed for {outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter)}, and the "
-            + (Normal(outcome).IsOver
-                ? $"network is back to normal after {BackAfter(outcome)}."
+        return $"{condition} is delayed for {outcome.MedianText(DivergenceMetrics.ExecutionNormalAfter)}, and the "
+            + (RecoveryOf(outcome).IsOver
+                ? $"network is back to normal after {FormatRecovery(outcome)}."
                 : "network is not back to normal when the runs end.");
     }
 
@@ -87,47 +89,47 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
     /// The runbook's section on diverged nodes. It describes the planned upgrade or, if no node diverged there, the
     /// first variant in which one did.
     /// </summary>
-    private SheetPart Wrong()
+    private SheetPart BuildDivergencePart()
     {
-        if (request.IsRollingDowngrade) return WrongBeforeDowngrade();
-        RunbookResult? where = outcomes.FirstOrDefault(outcome => outcome.Wrong.Count > 0);
+        if (request.IsRollingDowngrade) return BuildDowngradePart();
+        RunbookResult? diverged = outcomes.FirstOrDefault(outcome => outcome.Wrong.Count > 0);
         string runs = Words.Count(Planned.Runs.Count, "run");
-        string answer = where == Planned
+        string answer = diverged == Planned
             ? "Yes, even if all goes as planned: execution nodes diverged in "
                 + FormattableString.Invariant(
-                    $"{Planned.Runs.Count(run => RunbookResult.WrongOf(run).Any())} of {runs}.")
+                    $"{Planned.Runs.Count(run => RunbookResult.DivergedIn(run).Any())} of {runs}.")
             : Planned.Misjudged == 0 ? "No, if all goes as planned."
             : FormattableString.Invariant($"No execution node, if all goes as planned. In {Planned.Misjudged} of ")
                 + $"{runs} a verification node checked a chunk under the other version's rules and got an incorrect "
                 + "result. Sealing halts if that happens to all three verifiers of a chunk.";
         return new SheetPart("Does a node diverge?", answer)
         {
-            Points = where is null || isCompressed ? []
-                : [(where == Planned ? "As planned" : where.Scenario.If, Story(where))],
+            Points = diverged is null || isCompressed ? []
+                : [(diverged == Planned ? "As planned" : diverged.Scenario.If, DescribeDivergence(diverged))],
             IsSimulated = true,
         };
     }
 
     /// <summary>Describes which nodes diverged, for how many blocks, and what detected it.</summary>
-    private static string Story(RunbookResult outcome)
+    private static string DescribeDivergence(RunbookResult outcome)
     {
         string[] nodes = [.. outcome.Wrong.Select(start => start.Node).Distinct().Order(StringComparer.Ordinal)];
         // A diverged node that restarts with its diverged state counts only once.
-        ProcessStart[][] each = [.. outcome.Runs.SelectMany(run => RunbookResult.WrongOf(run)
+        ProcessStart[][] startsByNode = [.. outcome.Runs.SelectMany(run => RunbookResult.DivergedIn(run)
             .GroupBy(start => start.Node).Select(node => node.ToArray()))];
-        double blocks = Median.Compute([.. each.Select(starts => starts.SelectMany(start => start.Wrong)
+        double blocks = Median.Compute([.. startsByNode.Select(starts => starts.SelectMany(start => start.Wrong)
             .Sum(wrong => wrong.Last - wrong.First + 1.0))], "")!.Value;
         string story = nodes.Length == 1
             ? FormattableString.Invariant($"{nodes[0]} executes {blocks:0} blocks incorrectly. ")
             : Words.Nodes(nodes)
                 + FormattableString.Invariant($" each execute {blocks:0} blocks incorrectly (median). ");
-        ProcessStart[] found = [.. outcome.Wrong.Where(start => start.By != Detector.Nobody)];
-        if (found.Length == 0) return story + "It is not detected.";
-        string who = string.Join(" or ", found.Select(start => NameOf(start.By)).Distinct());
-        double[] delays = [.. each.Where(starts => starts.Any(start => start.By != Detector.Nobody)).Select(starts =>
-            starts.Where(start => start.By != Detector.Nobody).Min(start => start.DetectedAtSeconds)
+        ProcessStart[] detected = [.. outcome.Wrong.Where(start => start.By != Detector.Nobody)];
+        if (detected.Length == 0) return story + "It is not detected.";
+        string detectors = string.Join(" or ", detected.Select(start => NameOf(start.By)).Distinct());
+        double[] delays = [.. startsByNode.Where(starts => starts.Any(start => start.By != Detector.Nobody))
+            .Select(starts => starts.Where(start => start.By != Detector.Nobody).Min(start => start.DetectedAtSeconds)
                 - starts.Min(start => start.ManifestAtSeconds))];
-        return $"{story}First detected after {Words.Time(Median.Compute(delays, "s")!.Value)}, by {who}.";
+        return $"{story}First detected after {Words.Time(Median.Compute(delays, "s")!.Value)}, by {detectors}.";
     }
 
     private static string NameOf(Detector by) => by switch
@@ -140,23 +142,23 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
     };
 
     /// <summary>Tabulates the simulated variants of the plan, and names those with the largest impact.</summary>
-    private SheetPart Hangs()
+    private SheetPart BuildVariantsPart()
     {
         RunbookResult[] others = [.. outcomes.Skip(1)];
-        RunbookResult[] stuck = [.. others.Where(other => Share(other) > Share(Planned))];
-        RunbookResult late = others.MaxBy(other => (!Normal(other).IsOver, Normal(other).Seconds))!;
-        List<string> turns = [.. stuck.Select(result => $"{result.Scenario.If}, "
+        RunbookResult[] stuck = [.. others.Where(other => HaltShare(other) > HaltShare(Planned))];
+        RunbookResult slowest = others.MaxBy(other => (!RecoveryOf(other).IsOver, RecoveryOf(other).Seconds))!;
+        List<string> sentences = [.. stuck.Select(result => $"{result.Scenario.If}, "
             + (result.Runs.Where(RunbookResult.IsStuck).All(run => Cause.Of(run) is OutdatedNodes)
                 ? "the network still waits for stopped nodes at the end of "
                 : "finalization or sealing halts in ") + $"{HaltRisk.Runs(result.Halts)}.")];
-        turns.AddRange(VariantSymptoms());
-        if (request.Strategy is NodeByNode && !isCompressed) turns.AddRange(Overruns());
-        if (!isCompressed && !stuck.Contains(late) && IsLonger(Normal(late), Normal(Planned)))
-            turns.Add($"{late.Scenario.If}, " + (Normal(late).IsOver
-                ? $"the network is back to normal after {BackAfter(late)} instead of {BackAfter(Planned)}."
+        sentences.AddRange(VariantSymptoms());
+        if (request.Strategy is NodeByNode && !isCompressed) sentences.AddRange(Overruns());
+        if (!isCompressed && !stuck.Contains(slowest) && IsLonger(RecoveryOf(slowest), RecoveryOf(Planned)))
+            sentences.Add($"{slowest.Scenario.If}, " + (RecoveryOf(slowest).IsOver
+                ? $"the network is back to normal after {FormatRecovery(slowest)} instead of {FormatRecovery(Planned)}."
                 : "the network is not back to normal when the runs end."));
         return new SheetPart("What would change these answers?",
-            turns.Count == 0 ? "None of the simulated variants." : string.Join(" ", turns))
+            sentences.Count == 0 ? "None of the simulated variants." : string.Join(" ", sentences))
         {
             Table =
             [
@@ -195,7 +197,7 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
         {
             if (variant.LongestRollout is not { } longest || longest.Value <= 1.25 * planned.TotalSeconds) continue;
             yield return $"{variant.Scenario.If}, the rollout can take {Words.Pause(longest.Value, longest.Censoring)} "
-                + $"instead of {RollingText.Exact(planned)}.";
+                + $"instead of {RollingText.Duration(planned)}.";
         }
     }
 
@@ -205,16 +207,16 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
         : ["Execution delayed for (median)", "Back to normal after (median)"];
 
     private string[] Delays(RunbookResult outcome) => isCompressed ? [outcome.LongestSealingStall]
-        : [outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter), BackAfter(outcome)];
+        : [outcome.MedianText(DivergenceMetrics.ExecutionNormalAfter), FormatRecovery(outcome)];
 
-    private static string BackAfter(RunbookResult outcome) =>
-        outcome.Normal is { } half ? Words.Pause(half.Value, half.Censoring) : "";
+    private static string FormatRecovery(RunbookResult outcome) =>
+        outcome.Normal is { } median ? Words.Pause(median.Value, median.Censoring) : "";
 
-    private static double Share(RunbookResult outcome) => outcome.Stuck / (double)outcome.Runs.Count;
+    private static double HaltShare(RunbookResult outcome) => outcome.Stuck / (double)outcome.Runs.Count;
 
     /// <summary>The median time until the network is back to normal. A censored value ranks as the longest.</summary>
-    private static (bool IsOver, double Seconds) Normal(RunbookResult outcome) =>
-        outcome.Normal is { } half ? (half.Censoring == CensoringKind.None, half.Value) : (true, 0);
+    private static (bool IsOver, double Seconds) RecoveryOf(RunbookResult outcome) =>
+        outcome.Normal is { } median ? (median.Censoring == CensoringKind.None, median.Value) : (true, 0);
 
     private static bool IsLonger((bool IsOver, double Seconds) entry, (bool IsOver, double Seconds) other) =>
         entry.IsOver == other.IsOver

@@ -166,7 +166,7 @@ internal sealed record RunbookRequest(
     };
 
     /// <summary>The number of seeds for each variant of the planned upgrade.</summary>
-    public int FewerSeeds => (Seeds + 1) / 2;
+    public int SeedsPerVariant => (Seeds + 1) / 2;
 
     /// <summary>The profile's epoch lengths.</summary>
     public EpochLengths Lengths => EpochLengths.Of(NamedProfile)!;
@@ -200,18 +200,18 @@ internal sealed record RunbookRequest(
     /// The scenario's <c>state</c> section, which places a run in the real epoch. Null if the DKG is not simulated, or
     /// where <c>EpochAhead.FirstState</c> gives null.
     /// </summary>
-    internal YamlMapping? FirstState(SimDuration length) => At is { } at && Epoch is { } epoch && HasDefaultKeys
+    internal YamlMapping? FirstState(SimDuration length) => At is { } at && Epoch is { } epoch && HasProfileDkgLength
         ? epoch.FirstState(at.AddSeconds(-Strategy.MomentIn(this).TotalSeconds), length, Lengths)
         : null;
 
     /// <summary>
     /// Whether the real DKG lasts as long as the profile's, within 5%. If not, the DKG is not simulated.
     /// </summary>
-    public bool HasDefaultKeys => Epoch is not { IsFallback: false } epoch || Math.Abs(
-        (epoch.KeysUntil - epoch.KeysFrom).TotalSeconds / Lengths.SecondsOf(Lengths.KeyViews) - 1) < 0.05;
+    public bool HasProfileDkgLength => Epoch is not { IsFallback: false } epoch || Math.Abs(
+        (epoch.DkgEnd - epoch.DkgStart).TotalSeconds / Lengths.SecondsOf(Lengths.DkgViews) - 1) < 0.05;
 
-    /// <summary>These inputs as a playbook simulates them. The built-in ones compress their own schedule. A user's
-    /// playbook cannot, so it gets a window of 30 min instead of one over 4 h.</summary>
+    /// <summary>These inputs as they are simulated. The built-in strategies compress their own schedule. Any other
+    /// cannot, so it gets a window of 30 min instead of one over 4 h.</summary>
     public RunbookRequest Rehearsed =>
         IsShort || Strategy.ClockFor(this) is not null ? this : this with { Window = SimDuration.FromSeconds(1800) };
 
@@ -242,19 +242,25 @@ internal sealed record Clock(string Moment, DateTime? At)
 
     /// <summary>Formats a time as a phrase: <c>at 14:00</c>, or <c>5 min after the height</c>.</summary>
     public string Text(SimDuration after) =>
-        At is null && after != SimDuration.Zero ? Since(after, Moment) : $"at {Since(after, Moment)}";
+        At is null && after != SimDuration.Zero ? FormatTime(after, Moment) : $"at {FormatTime(after, Moment)}";
 
     /// <summary>Formats a time without a preposition: <c>13:45</c>, or <c>15 min before the height</c>.</summary>
-    public string Time(SimDuration after) => Since(after, Moment);
+    public string Time(SimDuration after) => FormatTime(after, Moment);
 
     /// <summary>Formats a period: <c>from 13:55 to 14:05</c>, or <c>from the height to 5 min after it</c>.</summary>
-    public string Text(SimDuration from, SimDuration until) => $"from {Since(from, Moment)} to {Since(until, "it")}";
+    public string Text(SimDuration from, SimDuration until) =>
+        $"from {FormatTime(from, Moment)} to {FormatTime(until, "it")}";
 
-    private string Since(SimDuration after, string moment) => At is { } at
-        ? at + TimeSpan.FromSeconds(after.TotalSeconds) is var time && time.Date == at.Date
-            ? time.ToString("HH:mm", CultureInfo.InvariantCulture)
-            : time.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
-        : after == SimDuration.Zero ? moment
-        : after < SimDuration.Zero ? $"{Words.Time(SimDuration.Zero - after)} before {moment}"
-        : $"{RollingText.Exact(after)} after {moment}";
+    private string FormatTime(SimDuration after, string moment)
+    {
+        if (At is { } at)
+        {
+            DateTime time = at + TimeSpan.FromSeconds(after.TotalSeconds);
+            return time.ToString(time.Date == at.Date ? "HH:mm" : "yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
+        }
+
+        return after == SimDuration.Zero ? moment
+            : after < SimDuration.Zero ? $"{Words.Time(SimDuration.Zero - after)} before {moment}"
+            : $"{RollingText.Duration(after)} after {moment}";
+    }
 }

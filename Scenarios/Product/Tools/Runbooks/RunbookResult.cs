@@ -31,22 +31,22 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
     public IReadOnlyList<double> Pauses => [.. Runs.Where(run => !IsHalted(run)).Select(PauseOf).OfType<double>()];
 
     /// <summary>The execution node processes whose state diverged.</summary>
-    public IReadOnlyList<ProcessStart> Wrong => [.. Runs.SelectMany(WrongOf)];
+    public IReadOnlyList<ProcessStart> Wrong => [.. Runs.SelectMany(DivergedIn)];
 
     /// <summary>The number of runs in which a verification node reached an incorrect verdict.</summary>
     public int Misjudged => Runs.Count(run => run.Starts.Any(start =>
         start is { IsManifest: true, Role: Role.Verification }));
 
     /// <summary>A metric's median over runs; null if no run has the metric.</summary>
-    public Estimate? Half(MetricDefinition metric) => Median.Compute(ValuesOf(metric), metric.Unit);
+    public Estimate? MedianOf(MetricDefinition metric) => Median.Compute(ValuesOf(metric), metric.Unit);
 
     /// <summary>A metric's 90th percentile over runs, as text; its maximum if there are fewer than ten runs.</summary>
-    public string MostText(MetricDefinition metric) =>
-        RunQuantile.Of(ValuesOf(metric), 0.9) is { } most ? Words.Pause(most.Value, most.Censoring) : "";
+    public string TailText(MetricDefinition metric) =>
+        RunQuantile.Of(ValuesOf(metric), 0.9) is { } tail ? Words.Pause(tail.Value, tail.Censoring) : "";
 
     /// <summary>A metric's median over runs, as text.</summary>
-    public string HalfText(MetricDefinition metric) =>
-        Half(metric) is { } half ? Words.Pause(half.Value, half.Censoring) : "";
+    public string MedianText(MetricDefinition metric) =>
+        MedianOf(metric) is { } median ? Words.Pause(median.Value, median.Censoring) : "";
 
     /// <summary>The number of runs in which a gate stopped the rollout.</summary>
     internal int Stopped => Runs.Count(IsStopped);
@@ -64,7 +64,7 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
     internal int Activated => Runs.Count(run => run[DivergenceMetrics.Upgrades.Name] > 0);
 
     /// <summary>The number of runs that end with a diverged execution node.</summary>
-    internal int EndDiverged => Runs.Count(run => WrongOf(run).GroupBy(start => start.Node)
+    internal int EndDiverged => Runs.Count(run => DivergedIn(run).GroupBy(start => start.Node)
         .Any(node => double.IsNaN(node.Last().RepairedAtSeconds)));
 
     /// <summary>The longest stall of sealing in any run, in real time.</summary>
@@ -73,7 +73,7 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
         : "none";
 
     /// <summary>The diverged execution node processes of one run.</summary>
-    public static IEnumerable<ProcessStart> WrongOf(Measurement run) =>
+    public static IEnumerable<ProcessStart> DivergedIn(Measurement run) =>
         run.Starts.Where(start => start is { IsManifest: true, Role: Role.Execution });
 
     /// <summary>Whether a run ended forked, or with finalization or sealing halted.</summary>

@@ -85,7 +85,7 @@ internal sealed record RunbookScenario(string Name, string If)
         }), ("governance", Upgrade.Governance))),
         ("upgrade", UpgradeOf(request.Plan, request.IsRollingDowngrade)),
         ("seeds", Seed is { } number ? List(number)
-            : FormattableString.Invariant($"1..{(If.Length == 0 ? request.Seeds : request.FewerSeeds)}")),
+            : FormattableString.Invariant($"1..{(If.Length == 0 ? request.Seeds : request.SeedsPerVariant)}")),
         ("duration", Mapping(("time", Text(Length)))), ("sets", List(Mapping(("name", "base")))), ("may-halt", true));
 
     /// <summary>

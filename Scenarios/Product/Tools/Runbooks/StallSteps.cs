@@ -42,7 +42,7 @@ internal static class StallSteps
                 .. NotVoting(request), .. NotCollecting(request),
                 .. FailureCause.FindAll(request, outcomes)
                     .Select(failureCause =>
-                        (string[])[failureCause.Cause.Seen(request), failureCause.Cause.Remedy(request)]),
+                        (string[])[failureCause.Cause.DescribeSymptom(request), failureCause.Cause.Remedy(request)]),
                 [
                     "Anything else", $"Call {request.Contact ?? BriefSheet.Blank}, who may order all nodes to "
                         + $"{RepairSteps.Names(IncidentCause.Unknown)}. If two repairs fail, "
@@ -63,7 +63,7 @@ internal static class StallSteps
     private static IEnumerable<string[]> NotVoting(RunbookRequest request)
     {
         if (request.Plan.Restarting(Role.Consensus).Count == 0) yield break;
-        string before = Before(request);
+        string before = VersionToReturnTo(request);
         yield return
         [
             $"A consensus node on {request.Inventory.To} {NodeScripts.Fails}, or finalization has halted since such "
@@ -82,7 +82,7 @@ internal static class StallSteps
             .Where(role => request.Plan.Restarting(role).Count > 0)];
         if (roles.Length == 0) yield break;
         string nodes = $"{Words.List([.. roles.Select(NodesFormat.NameOf)])} nodes";
-        string back = $"Stop the rollout. Return the restarted {nodes} to {Before(request)}, one at a time"
+        string revert = $"Stop the rollout. Return the restarted {nodes} to {VersionToReturnTo(request)}, one at a time"
             + $"{(roles.Length > 1 ? " and in that order" : "")}, until transactions are sealed."
             + (roles.Contains(Role.Consensus) ? StopText.Keys(request.RestartRule) : "");
         yield return
@@ -90,12 +90,12 @@ internal static class StallSteps
             NoTransactions,
             request.Strategy is ByHeight or AfterHeight
                 ? "Restart no access node that still runs, and ask for a fixed release. Do not roll back the upgrade."
-                : !request.Plan.IsDowngrade ? back
-                : $"If that began before the downgrade, continue with the {nodes}. If it began later: {back}",
+                : !request.Plan.IsDowngrade ? revert
+                : $"If that began before the downgrade, continue with the {nodes}. If it began later: {revert}",
         ];
     }
 
     /// <summary>The version to which a rollout's nodes return.</summary>
-    private static string Before(RunbookRequest request) =>
+    private static string VersionToReturnTo(RunbookRequest request) =>
         request.Plan.IsDowngrade ? request.Plan.Abandoned : request.AfterRepair;
 }

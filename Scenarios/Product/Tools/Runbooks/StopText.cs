@@ -27,11 +27,11 @@ internal static class StopText
     public static IEnumerable<(string Name, string Text)> OfRepairs(RunbookRequest request)
     {
         if (!request.HasNodeSteps) yield break;
-        IEnumerable<Role> told = Restarting(request).Concat(Copied(request)).Select(needed => needed.Key);
+        IEnumerable<Role> warned = FindRestarted(request).Concat(FindBackedUp(request)).Select(needed => needed.Key);
         string[] costs =
         [
-            .. from needed in Needed(request, request.Inventory.Nodes)
-               where needed.Key is Role.Consensus or Role.Execution or Role.Verification && !told.Contains(needed.Key)
+            .. from needed in GroupIndispensable(request, request.Inventory.Nodes)
+               where needed.Key is Role.Consensus or Role.Execution or Role.Verification && !warned.Contains(needed.Key)
                select $"{WhyNeeded(needed, request, "The network")} If a repair restarts such a node, "
                    + $"{Cost(needed.Key)} until it is back.",
         ];
@@ -56,27 +56,28 @@ internal static class StopText
 
     private static string RestartWarning(RunbookRequest request)
     {
-        string[] reasons = [.. Restarting(request).Select(needed => WhyNeeded(needed, request, "It"))];
+        string[] reasons = [.. FindRestarted(request).Select(needed => WhyNeeded(needed, request, "It"))];
         return reasons.Length == 0 ? ""
             : $"Warning: even one restart at a time can stall this network. {string.Join(' ', reasons)} ";
     }
 
-    private static string BackupWarning(RunbookRequest request) => string.Concat(Copied(request).Select(needed =>
+    private static string BackupWarning(RunbookRequest request) => string.Concat(FindBackedUp(request).Select(needed =>
         $"Warning: during each {NodesFormat.NameOf(needed.Key)} node's backup, {Cost(needed.Key)} until the node has "
             + $"copied its data, restarted and caught up. {WhyNeeded(needed, request, "The network")} The expected "
             + "downtime leaves the backups out, so add at least the time of each copy. "));
 
     /// <summary>The nodes that the plan restarts, although they cannot be spared. At an HCU's height, nodes restart
     /// together by design, and the simulation gives that cost.</summary>
-    private static IEnumerable<IGrouping<Role, NodeSpec>> Restarting(RunbookRequest request) =>
-        Needed(request, request.Plan.Steps
+    private static IEnumerable<IGrouping<Role, NodeSpec>> FindRestarted(RunbookRequest request) =>
+        GroupIndispensable(request, request.Plan.Steps
             .Where(step => step.Kind is StepKind.Restart or StepKind.Revert)
             .Where(step => request.Strategy is not ByHeight || step.Batches.Count > 0).SelectMany(step => step.Nodes));
 
-    private static IEnumerable<IGrouping<Role, NodeSpec>> Copied(RunbookRequest request) =>
-        Needed(request, CommonSteps.BacksUp(request) ? BackedUp.SelectMany(request.Inventory.NodesOf) : []);
+    private static IEnumerable<IGrouping<Role, NodeSpec>> FindBackedUp(RunbookRequest request) =>
+        GroupIndispensable(request, CommonSteps.BacksUp(request) ? BackedUp.SelectMany(request.Inventory.NodesOf) : []);
 
-    private static IEnumerable<IGrouping<Role, NodeSpec>> Needed(RunbookRequest request, IEnumerable<NodeSpec> nodes)
+    private static IEnumerable<IGrouping<Role, NodeSpec>> GroupIndispensable(
+        RunbookRequest request, IEnumerable<NodeSpec> nodes)
     {
         RestartRule rule = request.RestartRule;
         return nodes.Where(node => !rule.CanSpare(node)).GroupBy(node => node.Role);

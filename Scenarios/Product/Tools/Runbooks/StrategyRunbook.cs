@@ -90,7 +90,7 @@ internal abstract class StrategyRunbook(string name, string moment)
     public abstract IReadOnlyList<RunbookScenario> Rehearsals(RunbookRequest request);
 
     /// <summary>
-    /// The playbook to follow, given the nodes' current versions. An HCU returns another playbook if its execution and
+    /// The strategy to follow, given the nodes' current versions. An HCU returns another one if its execution and
     /// verification nodes are already upgraded.
     /// </summary>
     internal virtual StrategyRunbook For(Inventory inventory) => this;
@@ -107,7 +107,7 @@ internal abstract class StrategyRunbook(string name, string moment)
                 window.From, window.Until)),
     ]);
 
-    /// <summary>How the playbook compresses its scenarios; null for a user's playbook, which gets
+    /// <summary>How the strategy compresses its scenarios; null if it cannot, and so gets
     /// <see cref="RunbookRequest.Rehearsed"/> instead.</summary>
     internal virtual BriefClock? ClockFor(RunbookRequest request) => null;
 

@@ -10,7 +10,8 @@ internal static class VersionChecks
     {
         Inventory inventory = plan.Inventory;
         if (Reverting(Role.Execution) is { Length: > 0 } early)
-            yield return ("Upgraded too early", $"{Run(early)} {inventory.To} or newer. An execution node on the new "
+            yield return ("Upgraded too early",
+                $"{NodesRun(early)} {inventory.To} or newer. An execution node on the new "
                 + "version can diverge on any block before the height: the probability is "
                 + PerHour(1)
                 + $" per hour if the new rules change {request.Change}"
@@ -23,7 +24,8 @@ internal static class VersionChecks
         {
             double share = Preparations.AllAmong(verifiers.Count(node => node.Weight > 0),
                 inventory.NodesOf(Role.Verification).Count(node => node.Weight > 0));
-            yield return ("Verification nodes upgraded early", $"{Run(verifiers)} {inventory.To} or newer. Until they "
+            yield return ("Verification nodes upgraded early",
+                $"{NodesRun(verifiers)} {inventory.To} or newer. Until they "
                 + "revert, " + (share > 0.5 && share < 1 ? $"{Preparations.Percent(share)} of chunks are "
                     : share >= 1 ? "every chunk is " : FormattableString.Invariant($"1 chunk in {1 / share:N0} is "))
                 + "assigned to them alone. If the new rules change such a chunk, sealing halts: the probability is "
@@ -32,24 +34,25 @@ internal static class VersionChecks
         else if (request.Strategy is ByHeight
             && inventory.NodesOf(Role.Verification).Except(inventory.Older).ToArray() is { Length: > 0 } few)
         {
-            yield return ("Verification nodes upgraded early", $"{Run(few)} {inventory.To} or newer. Sealing can halt "
+            yield return ("Verification nodes upgraded early",
+                $"{NodesRun(few)} {inventory.To} or newer. Sealing can halt "
                 + "if three verification nodes run the wrong version, so upgrade no other before the time in the "
                 + "table.");
         }
 
         if (!plan.IsDowngrade && inventory.LeftBehind.ToArray() is { Length: > 0 } old)
             yield return ("Missed the last upgrade",
-                $"{Run(old)} a version older than {inventory.CommonVersion}. Confirm that "
+                $"{NodesRun(old)} a version older than {inventory.CommonVersion}. Confirm that "
                     + "their operators receive the announcements.");
 
         NodeSpec[] Reverting(Role role) => [.. plan.Nodes(StepKind.Revert).Where(node => node.Role == role)];
 
         string PerHour(double exposed) => Preparations.Percent(
             1 - Math.Exp(
-                -3600 * Preparations.PerSecond(request, request.Clusters) * exposed * request.ShareOfAllChunks));
+                -3600 * Preparations.ChunksPerSecond(request, request.Clusters) * exposed * request.ShareOfAllChunks));
     }
 
-    private static string Run(NodeSpec[] nodes) =>
+    private static string NodesRun(NodeSpec[] nodes) =>
         Words.List([.. nodes.Select(node => $"{node.Name} ({node.Operator})")])
             + (nodes.Length == 1 ? " runs" : " run");
 }

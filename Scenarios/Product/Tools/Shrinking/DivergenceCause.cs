@@ -43,8 +43,8 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
         if (attempt.Scenario.Find("upgrade") is not YamlMapping upgrade
             || upgrade.Find("operators") is not YamlMapping operators
             || !operators.Entries.Any(IsRandom)) yield break;
-        YamlMapping rest = operators.With("quiet-dkg", null);
-        rest = rest with { Entries = [.. rest.Entries.Where(entry => !IsRandom(entry))] };
+        YamlMapping withoutRandom = operators.With("quiet-dkg", null);
+        withoutRandom = withoutRandom with { Entries = [.. withoutRandom.Entries.Where(entry => !IsRandom(entry))] };
         IReadOnlyList<DivergenceCase> all = attempt.Outcome.Record!.Measurement.Divergence!.Cases;
         foreach (int count in (int[])[1, 2])
         {
@@ -54,7 +54,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
                     && nodeCase.BeganAt <= diverged.BeganAt).Select(nodeCase => ActOf(nodeCase, attempt))
                     .OfType<YamlMapping>().TakeLast(count)];
                 yield return attempt.Scenario.With("upgrade", upgrade
-                    .With("operators", rest.Entries.Count == 0 ? null : rest)
+                    .With("operators", withoutRandom.Entries.Count == 0 ? null : withoutRandom)
                     .With("mistakes", (object?[])[.. upgrade.Find("mistakes")?.Each ?? [], .. acts]));
             }
         }

@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Shrinking;
 
-/// <summary>A failure signature, independent of the scenario's size: runs with equal symptoms fail in the same
+/// <summary>A failure signature, independent of the scenario's size: runs with equal signatures fail in the same
 /// way.</summary>
 /// <remarks>Of several failures the most severe counts, in the order declared here; the others mostly follow from
 /// it.</remarks>
@@ -21,8 +21,8 @@ internal abstract record FailureSignature
 
     /// <summary>Finalization had stalled at the end.</summary>
     /// <param name="HadBegun">Whether any block had been finalized.</param>
-    /// <param name="MayGoOn">Whether it is only waiting for a long timeout.</param>
-    public sealed record Stopped(bool HadBegun, bool MayGoOn) : FailureSignature;
+    /// <param name="MayResume">Whether it is only waiting for a long timeout.</param>
+    public sealed record Stopped(bool HadBegun, bool MayResume) : FailureSignature;
 
     /// <summary>Sealing had stalled at the end.</summary>
     /// <param name="HadBegun">Whether any block had been sealed.</param>
@@ -62,7 +62,7 @@ internal abstract record FailureSignature
         Open,
     }
 
-    /// <summary>The symptom of a completed run; null if it does not fail.</summary>
+    /// <summary>The signature of a completed run; null if it does not fail.</summary>
     public static FailureSignature? Of(Scenario scenario, Measurement run)
     {
         if (run.ForkedSince is not null) return new Forked();
@@ -72,8 +72,8 @@ internal abstract record FailureSignature
         if (!mayHalt && run.UnsealedSince is { } since) return new Unsealed(since > SimTime.Zero);
         if (BrokenChains.FailsBySeal(scenario, run)) return new SealedIncorrectly();
         if (Expected.FirstMissedBy(scenario, run) is not { } missed) return null;
-        CensoredValue? figure = missed.Limit.ValueOf(run);
-        return new Missed(missed.Metric, MissOf(missed, figure), figure?.Censoring, run.Halted is not null)
+        CensoredValue? measured = missed.Limit.ValueOf(run);
+        return new Missed(missed.Metric, MissOf(missed, measured), measured?.Censoring, run.Halted is not null)
         {
             MostSevere = missed.Limit.SymptomsIn([run]) is [var mostSevere, ..] ? mostSevere.Kind : null,
             Bottleneck = missed.Limit.SymptomsIn([run]) is [{ Kind: SymptomKind.Overload } overload, ..]
@@ -82,12 +82,12 @@ internal abstract record FailureSignature
         };
     }
 
-    /// <summary>The symptom of a run that threw.</summary>
+    /// <summary>The signature of a run that threw.</summary>
     public static FailureSignature Of(Exception broken) => new Broke(
         (broken as InvariantViolation)?.Oracle ?? (broken.InnerException ?? broken).GetType().Name);
 
-    private static Miss MissOf(Expectation expected, CensoredValue? figure) =>
-        figure is not { Value: var value } ? Miss.Unmeasured
+    private static Miss MissOf(Expectation expected, CensoredValue? measured) =>
+        measured is not { Value: var value } ? Miss.Unmeasured
         : value < expected.Min ? Miss.Below
         : value > expected.Max ? Miss.Above
         : Miss.Open;

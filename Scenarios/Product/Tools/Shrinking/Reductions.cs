@@ -15,20 +15,21 @@ internal static class Reductions
         + @"|pipeline/(behaviours\[\]|switches/[^/]+)|protocol/(governance|members)\[\])$");
 
     /// <summary>
-    /// Matches YAML paths that <c>Fewer</c> never removes: node counts, limits on a node selection, and the parameter
-    /// set, whose name identifies the run.
+    /// Matches YAML paths that <c>RemoveOne</c> never removes: node counts, limits on a node selection, and the
+    /// parameter set, whose name identifies the run.
     /// </summary>
-    private static readonly Regex Bound = new(@"^/nodes|/(role|region|operator|count|share)$|^/sets(\[\]|\[\]/name)?$");
+    private static readonly Regex Unremovable =
+        new(@"^/nodes|/(role|region|operator|count|share)$|^/sets(\[\]|\[\]/name)?$");
 
     /// <summary>Matches the YAML paths of values that the shrinker never reduces, because they are not sizes.</summary>
     private static readonly Regex NoSize = new(
         @"^/(name|question|profile|seeds|sets|parameters|network|processing|expect|upgrade/images)\b"
         + @"|^/set-config\[\]/values|/(target-view-time|weight|((initial-)?max-)?version|sensitivity|nodes\[\])$");
 
-    private static readonly Regex OfPeople = new(@"^/nodes/(?!weight)|^/pipeline/clusters$|/count$");
+    private static readonly Regex NodeCountPath = new(@"^/nodes/(?!weight)|^/pipeline/clusters$|/count$");
 
     /// <summary>Matches the YAML paths of unitless values that determine timing.</summary>
-    private static readonly Regex OfTime = new("/([a-z-]*(views?|height)|safety-threshold|freeze-period)$");
+    private static readonly Regex TimingPath = new("/([a-z-]*(views?|height)|safety-threshold|freeze-period)$");
 
     private static readonly Regex OtherRoles = new("^/nodes/(?!consensus|weight)");
 
@@ -36,11 +37,11 @@ internal static class Reductions
         [.. Profile.BuiltIn.Where(name => Profile.Named(name).Model.Find(ModelFormat.Pipeline.Key) is null)];
 
     private static readonly string[] Counts = ["1", "2", "3", "5", "10"];
-    private static readonly decimal[] Parts = [0.01m, 0.02m, 0.05m, 0.1m, 0.2m, 0.3m, 0.5m];
+    private static readonly decimal[] Fractions = [0.01m, 0.02m, 0.05m, 0.1m, 0.2m, 0.3m, 0.5m];
 
     /// <summary>The size reductions, largest steps first.</summary>
     public static readonly IReadOnlyList<Func<YamlMapping, IEnumerable<YamlMapping>>> All =
-        [FewerNodes, Sooner, ConsensusAlone, Counted, Fewer, Smaller];
+        [FewerNodes, ScaleDownTimes, KeepOnlyConsensus, SelectByCount, RemoveOne, ReduceOneNumber];
 
     /// <summary>Removes one possible cause.</summary>
     public static IEnumerable<YamlMapping> FewerCauses(YamlMapping scenario) =>
@@ -49,19 +50,19 @@ internal static class Reductions
     /// <summary>Removes all possible causes of failure.</summary>
     public static YamlMapping RemoveFaults(YamlMapping scenario)
     {
-        while (FewerCauses(scenario).FirstOrDefault() is { } calmer) scenario = calmer;
+        while (FewerCauses(scenario).FirstOrDefault() is { } reduced) scenario = reduced;
         return scenario;
     }
 
-    /// <summary>Removes any one element, except those that <c>CensoringKind</c> matches.</summary>
-    private static IEnumerable<YamlMapping> Fewer(YamlMapping scenario) =>
-        Edits.Without(scenario, path => !Bound.IsMatch(path));
+    /// <summary>Removes any one element, except those that <c>Unremovable</c> matches.</summary>
+    private static IEnumerable<YamlMapping> RemoveOne(YamlMapping scenario) =>
+        Edits.Without(scenario, path => !Unremovable.IsMatch(path));
 
     /// <summary>
     /// Copies of the scenario with only consensus nodes, one per consensus-only profile. The profile whose name is
     /// closest to the current profile's comes first.
     /// </summary>
-    private static IEnumerable<YamlMapping> ConsensusAlone(YamlMapping scenario)
+    private static IEnumerable<YamlMapping> KeepOnlyConsensus(YamlMapping scenario)
     {
         string profile = ((YamlScalar)scenario.Find("profile")!).Text;
         if (PlainProfiles.Contains(profile)) return [];
@@ -74,14 +75,14 @@ internal static class Reductions
 
     /// <summary>Scales down all roles' node counts, and faulty nodes in proportion.</summary>
     private static IEnumerable<YamlMapping> FewerNodes(YamlMapping scenario) =>
-        Scaled(scenario, (path, _) => OfPeople.IsMatch(path));
+        Scaled(scenario, (path, _) => NodeCountPath.IsMatch(path));
 
     /// <summary>Scales down times, views and heights, except those that <c>NoSize</c> matches.</summary>
-    private static IEnumerable<YamlMapping> Sooner(YamlMapping scenario) =>
-        Scaled(scenario, (path, text) => !NoSize.IsMatch(path) && (OfTime.IsMatch(path) || Amounts.IsTime(text)));
+    private static IEnumerable<YamlMapping> ScaleDownTimes(YamlMapping scenario) =>
+        Scaled(scenario, (path, text) => !NoSize.IsMatch(path) && (TimingPath.IsMatch(path) || Amounts.IsTime(text)));
 
     /// <summary>Selects nodes by count instead of by share or by name, since those require a large network.</summary>
-    private static IEnumerable<YamlMapping> Counted(YamlMapping scenario) => Edits.One(scenario, (_, node) =>
+    private static IEnumerable<YamlMapping> SelectByCount(YamlMapping scenario) => Edits.One(scenario, (_, node) =>
         node is not YamlMapping choice ? []
             : choice.Find("share") is not null
                 ? Counts.Select(count => choice.With("share", null).With("count", Yaml.Word(count)))
@@ -93,15 +94,15 @@ internal static class Reductions
         ("count", Yaml.Word(count.ToString(CultureInfo.InvariantCulture))));
 
     /// <summary>Reduces one number.</summary>
-    private static IEnumerable<YamlMapping> Smaller(YamlMapping scenario) => Edits.One(scenario, (path, node) =>
+    private static IEnumerable<YamlMapping> ReduceOneNumber(YamlMapping scenario) => Edits.One(scenario, (path, node) =>
         node is YamlScalar scalar && !NoSize.IsMatch(path)
-            ? Amounts.Below(scalar.Text).Select(less => scalar with { Text = less })
+            ? Amounts.Below(scalar.Text).Select(smaller => scalar with { Text = smaller })
             : []);
 
-    private static IEnumerable<YamlMapping> Scaled(YamlMapping scenario, Func<string, string, bool> isMeant) =>
-        from part in Parts
-        from isMore in (bool[])[false, true]
-        select scenario.Reworded((path, text) => isMeant(path, text) ? Amounts.Part(text, part, isMore) : text);
+    private static IEnumerable<YamlMapping> Scaled(YamlMapping scenario, Func<string, string, bool> isSelected) =>
+        from part in Fractions
+        from roundsUp in (bool[])[false, true]
+        select scenario.Reworded((path, text) => isSelected(path, text) ? Amounts.Part(text, part, roundsUp) : text);
 }
 
 /// <summary>Enumerates single edits of a scenario.</summary>
@@ -110,24 +111,24 @@ internal static class Reductions
 internal static class Edits
 {
     /// <summary>All scenarios with one YAML node replaced, outermost first.</summary>
-    /// <param name="others">The replacements for a node, given its path.</param>
+    /// <param name="replacements">The replacements for a node, given its path.</param>
     public static IEnumerable<YamlMapping> One(
-        YamlMapping scenario, Func<string, YamlNode, IEnumerable<YamlNode>> others) =>
-        One("", scenario, others).OfType<YamlMapping>();
+        YamlMapping scenario, Func<string, YamlNode, IEnumerable<YamlNode>> replacements) =>
+        One("", scenario, replacements).OfType<YamlMapping>();
 
     /// <summary>All scenarios with one part removed: outer parts first, and large chunks of a list first.</summary>
-    /// <param name="isMeant">Selects the removable paths.</param>
-    public static IEnumerable<YamlMapping> Without(YamlMapping scenario, Predicate<string> isMeant) =>
+    /// <param name="isSelected">Selects the removable paths.</param>
+    public static IEnumerable<YamlMapping> Without(YamlMapping scenario, Predicate<string> isSelected) =>
         One(scenario, (path, node) => node switch
         {
-            YamlMapping mapping => mapping.Entries.Where(entry => isMeant($"{path}/{entry.Key.Text}"))
+            YamlMapping mapping => mapping.Entries.Where(entry => isSelected($"{path}/{entry.Key.Text}"))
                 .Select(entry => mapping with { Entries = [.. mapping.Entries.Where(other => other != entry)] }),
-            YamlList { Items: var items } list when isMeant($"{path}[]") => Parts(items.Count)
+            YamlList { Items: var items } list when isSelected($"{path}[]") => ListChunks(items.Count)
                 .Select(part => list with { Items = [.. items.Take(part.Start), .. items.Skip(part.End)] }),
             _ => [],
         });
 
-    private static IEnumerable<(int Start, int End)> Parts(int count)
+    private static IEnumerable<(int Start, int End)> ListChunks(int count)
     {
         for (int size = count > 3 ? count / 2 : 1; size > 0; size /= 2)
         {
@@ -136,23 +137,23 @@ internal static class Edits
     }
 
     private static IEnumerable<YamlNode> One(
-        string path, YamlNode node, Func<string, YamlNode, IEnumerable<YamlNode>> others)
+        string path, YamlNode node, Func<string, YamlNode, IEnumerable<YamlNode>> replacements)
     {
         IEnumerable<YamlNode> inside = node switch
         {
             YamlMapping { Entries: var entries } mapping => entries.Index().SelectMany(at =>
-                One($"{path}/{at.Item.Key.Text}", at.Item.Value, others).Select(value => mapping with
+                One($"{path}/{at.Item.Key.Text}", at.Item.Value, replacements).Select(value => mapping with
                 {
                     Entries = With(entries, at.Index, IsEmpty(value) ? null : at.Item with { Value = value }),
                 })),
             YamlList { Items: var items } list => items.Index().SelectMany(at =>
-                One($"{path}[]", at.Item, others).Select(item => list with
+                One($"{path}[]", at.Item, replacements).Select(item => list with
                 {
                     Items = With(items, at.Index, IsEmpty(item) ? null : item),
                 })),
             _ => [],
         };
-        return others(path, node).Concat(inside);
+        return replacements(path, node).Concat(inside);
     }
 
     private static bool IsEmpty(YamlNode node) =>
@@ -178,24 +179,24 @@ internal static class Amounts
     {
         if (text.Split("..") is [var from, var until])
         {
-            return Below(from).Select(less => $"{less}..{until}")
-                .Concat(Below(until).Select(less => $"{from}..{less}"));
+            return Below(from).Select(smaller => $"{smaller}..{until}")
+                .Concat(Below(until).Select(smaller => $"{from}..{smaller}"));
         }
 
-        return Parse(text) is { } amount ? Below(amount.Number).Select(less => Text(less, amount.Unit)) : [];
+        return Parse(text) is { } amount ? Below(amount.Number).Select(smaller => Text(smaller, amount.Unit)) : [];
     }
 
     /// <summary>A round amount near a fraction of the given one; other text is unchanged.</summary>
     /// <param name="part">The fraction.</param>
-    /// <param name="isMore">Whether to round up instead of down.</param>
-    public static string Part(string text, decimal part, bool isMore)
+    /// <param name="roundsUp">Whether to round up instead of down.</param>
+    public static string Part(string text, decimal part, bool roundsUp)
     {
         if (text.Split("..") is [var from, var until])
-            return $"{Part(from, part, isMore)}..{Part(until, part, isMore)}";
+            return $"{Part(from, part, roundsUp)}..{Part(until, part, roundsUp)}";
         if (Parse(text) is not ( > 0 and var number, var unit)) return text;
         decimal wanted = number * part;
         decimal[] round = [.. Below(number), number];
-        return Text(isMore ? round.First(value => value >= wanted) : round.Last(value => value <= wanted), unit);
+        return Text(roundsUp ? round.First(value => value >= wanted) : round.Last(value => value <= wanted), unit);
     }
 
     private static (decimal Number, string Unit)? Parse(string text)

@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Shrinking;
 internal static class ShrinkInput
 {
     /// <summary>Scenario keys that add or compare runs; removed because the shrinker needs only one run.</summary>
-    private static readonly string[] OfReports =
+    private static readonly string[] ComparisonKeys =
     [
         "tags", "decides", "limits", "margins", "conditions", "challenge", "assumed", "sweep", "sweep-each-set",
         "expanded",
@@ -30,15 +30,15 @@ internal static class ShrinkInput
         if (scenario is not ({ Map: null, Grid: null } or { Arms.Count: > 0 }))
             throw new ScenarioException($"{scenario.Name} is a map or a grid; copy the failing cell into a scenario of "
                 + "its own and shrink that");
-        StudyArm? arm = scenario.Arms.FirstOrDefault(studyArm => Is(studyArm.Set, run.Set.Name));
+        StudyArm? arm = scenario.Arms.FirstOrDefault(studyArm => studyArm.Set == run.Set.Name);
         YamlMapping written = SweepLines.SpeltOut(LoneVariant.Build(file, scenario), scenario);
-        if (arm is not null) written = Alone(written, arm);
+        if (arm is not null) written = ExtractArm(written, arm);
         YamlMapping source = arm is null ? LoneScenario.Read(file, scenario) : written;
         WrittenSet set = Overrides.Under(ScenarioFormat.Section.Read(source).Sets
-            .First(set => arm is not null || Is(set.Name, run.Set.Name)), scenario.VariantLayers.Above);
+            .First(set => arm is not null || set.Name == run.Set.Name), scenario.VariantLayers.Above);
         set = set.Overridden(run.Set.EditedLists!);
-        foreach (string key in OfReports) written = written.With(key, null);
-        // The reductions look for these under the scenario.
+        foreach (string key in ComparisonKeys) written = written.With(key, null);
+        // Move the set's faults and network to the scenario, where the reductions look for them.
         written = run.Set.InjectedFaults?.Into(written) ?? written;
         if (set.Environment.Find("network") is { } network)
             written = written.With("network",
@@ -64,8 +64,10 @@ internal static class ShrinkInput
         if (!scenario.Expectations.Any(expectation => expectation.Limit.Metric.IsWindowMetric)) return written;
         DivergenceWindow shared = EvaluationPlan.For(scenario).Window;
         // The file gets a written duration, and so no longer has the window of a script's default length.
-        bool isOwn = shared == PlannedWindow.Compute([run with { Scenario = scenario with { ScriptWindow = null } }]);
-        return isOwn ? written : written.With(DivergenceWindowFormat.Key.Key, DivergenceWindowFormat.Written(shared));
+        bool derivesSameAlone =
+            shared == PlannedWindow.Compute([run with { Scenario = scenario with { ScriptWindow = null } }]);
+        return derivesSameAlone ? written
+            : written.With(DivergenceWindowFormat.Key.Key, DivergenceWindowFormat.Written(shared));
     }
 
     /// <summary>A bound may be meant for other sets. A scenario whose only run cannot measure it would be refused.
@@ -79,14 +81,14 @@ internal static class ShrinkInput
     /// <remarks>
     /// If the expanded study has a grid, the arm is one of its strategies; otherwise it is a parameter set.
     /// </remarks>
-    private static YamlMapping Alone(YamlMapping expanded, StudyArm arm)
+    private static YamlMapping ExtractArm(YamlMapping expanded, StudyArm arm)
     {
         YamlNode? grid = (expanded.Find("grid") as YamlMapping)?.Find("strategies"), sets = expanded.Find("sets");
         YamlMapping mapping = (grid ?? sets)!.Each.OfType<YamlMapping>().First(candidate =>
-            Is(Scalars.SetName.Read(candidate.Find("name")!), grid is null ? arm.Set : arm.Strategy));
+            Scalars.SetName.Read(candidate.Find("name")!) == (grid is null ? arm.Set : arm.Strategy));
         YamlMapping set = grid is null ? mapping.With("protocol", null).With("upgrade", null)
             : sets?.Each.OfType<YamlMapping>().First() ?? Yaml.Mapping();
-        return OfReports.Aggregate(expanded, (all, key) => all.With(key, null))
+        return ComparisonKeys.Aggregate(expanded, (all, key) => all.With(key, null))
             .With("grid", null).With("may-halt", null)
             .With("protocol", Layers.Merged(ProtocolFormat.Section, expanded.At,
                 expanded.Find("protocol"), set.Find("protocol"), mapping.Find("protocol")))
@@ -119,7 +121,7 @@ internal static class ShrinkInput
 
     /// <summary>The run's parameter set as YAML. A set from a sweep is renamed, as its name may be invalid.</summary>
     private static YamlMapping Set(WrittenSet set, YamlNode? written) => Yaml.Mapping(
-        ("name", Is(set.Name, SetFormat.DefaultName)
+        ("name", set.Name == SetFormat.DefaultName
             || written?.Each.OfType<YamlMapping>().Any(mapping => mapping.Find("name")?.At == set.NameAt.At) == true
                 ? set.Name
                 : "swept")).With((set with { Epoch = null, Counts = Yaml.Mapping() }).Sections)
@@ -129,8 +131,6 @@ internal static class ShrinkInput
     private static IEnumerable<YamlMapping> Expectations(YamlNode? written, params string[] names) =>
         (written?.Each ?? []).OfType<YamlMapping>().Where(mapping => mapping.Find("than") is null)
             .Where(mapping => mapping.Find("set") is not { } only
-                || names.Any(name => Is(Scalars.SetName.Read(only), name)))
+                || names.Any(name => Scalars.SetName.Read(only) == name))
             .Select(mapping => mapping.With("set", null));
-
-    private static bool Is(string text, string other) => text == other;
 }

@@ -19,10 +19,10 @@ namespace FlowSim.Scenarios.Shrinking;
 /// <param name="hooks">Hooks for tests to inject bugs.</param>
 internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, CancellationToken cancel)
 {
-    private readonly Dictionary<string, TrialOutcome> known = [];
+    private readonly Dictionary<string, TrialOutcome> outcomes = [];
 
     /// <summary>Runs that exceeded an event budget, with that budget.</summary>
-    private readonly Dictionary<string, long> dear = [];
+    private readonly Dictionary<string, long> exceededBudgets = [];
 
     /// <summary>The number of runs simulated so far.</summary>
     public int Runs { get; private set; }
@@ -31,25 +31,25 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, Cancellati
     internal string? LastRefusal { get; private set; }
 
     /// <summary>Simulates a scenario, or reuses its outcome.</summary>
-    /// <param name="max">The event budget.</param>
+    /// <param name="maxEvents">The event budget.</param>
     /// <returns>Null if the scenario is invalid or exceeds the budget.</returns>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
-    public Attempt? Make(YamlMapping scenario, long max)
+    public Attempt? Make(YamlMapping scenario, long maxEvents)
     {
         cancel.ThrowIfCancellationRequested();
-        if (Planned(scenario) is not { } run) return null;
-        if (!known.TryGetValue(run.Id, out TrialOutcome? outcome))
+        if (TryPlan(scenario) is not { } run) return null;
+        if (!outcomes.TryGetValue(run.Id, out TrialOutcome? outcome))
         {
-            if (dear.TryGetValue(run.Id, out long tried) && max <= tried) return null;
-            outcome = Simulate(run, max);
-            if (outcome is null) dear[run.Id] = max;
-            else known.Add(run.Id, outcome);
+            if (exceededBudgets.TryGetValue(run.Id, out long tried) && maxEvents <= tried) return null;
+            outcome = Simulate(run, maxEvents);
+            if (outcome is null) exceededBudgets[run.Id] = maxEvents;
+            else outcomes.Add(run.Id, outcome);
         }
 
-        return outcome?.Events <= max ? new Attempt(scenario, run, outcome) : null;
+        return outcome?.Events <= maxEvents ? new Attempt(scenario, run, outcome) : null;
     }
 
-    private PlannedRun? Planned(YamlMapping scenario)
+    private PlannedRun? TryPlan(YamlMapping scenario)
     {
         try
         {
@@ -64,18 +64,18 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, Cancellati
         }
     }
 
-    private TrialOutcome? Simulate(PlannedRun run, long max)
+    private TrialOutcome? Simulate(PlannedRun run, long maxEvents)
     {
         Runs++;
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         long begun = Stopwatch.GetTimestamp();
-        MeteredQueue queue = new(new TimingWheel(), max, stop);
+        MeteredQueue queue = new(new TimingWheel(), maxEvents, stop);
         SelfStops stops = new(run.Spec.Nodes);
         try
         {
             RunRecord record = RunWork.Simulate(run, [.. OracleCatalogue.All(run.Spec), stops],
                 hooks with { Queue = () => queue }, stop.Token);
-            return Came(record.Compact(), null);
+            return CreateOutcome(record.Compact(), null);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -84,20 +84,20 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, Cancellati
         catch (Exception broken) when (broken is not (OperationCanceledException or OutOfMemoryException
             or HotStuff.RuleException))
         {
-            return Came(null, broken);
+            return CreateOutcome(null, broken);
         }
 
-        TrialOutcome Came(RunRecord? record, Exception? broken) =>
-            new(record, broken, stops.Known, queue.Taken, record?.Deliveries ?? queue.Messages,
+        TrialOutcome CreateOutcome(RunRecord? record, Exception? broken) =>
+            new(record, broken, stops.Exits, queue.Taken, record?.Deliveries ?? queue.Messages,
                 Stopwatch.GetElapsedTime(begun));
     }
 }
 
 /// <summary>Counts a run's events, and cancels it when they exceed a budget.</summary>
 /// <remarks>Event counts are deterministic, so the cutoff is the same on every machine.</remarks>
-/// <param name="max">The event budget.</param>
+/// <param name="maxEvents">The event budget.</param>
 /// <param name="stop">Ends the run.</param>
-internal sealed class MeteredQueue(IEventQueue queue, long max, CancellationTokenSource stop) : IEventQueue
+internal sealed class MeteredQueue(IEventQueue queue, long maxEvents, CancellationTokenSource stop) : IEventQueue
 {
     /// <summary>Events so far.</summary>
     public long Taken { get; private set; }
@@ -111,7 +111,7 @@ internal sealed class MeteredQueue(IEventQueue queue, long max, CancellationToke
     {
         if (!queue.TryPop(until, out entry)) return false;
         if (entry.Class == EventClass.Arrival) Messages++;
-        if (Taken++ == max) stop.Cancel();
+        if (Taken++ == maxEvents) stop.Cancel();
         return true;
     }
 }
@@ -122,12 +122,12 @@ internal sealed class MeteredQueue(IEventQueue queue, long max, CancellationToke
 /// <param name="nodes">The population.</param>
 internal sealed class SelfStops(IReadOnlyList<NodeSpec> nodes) : IProbe
 {
-    private readonly SimTime[] spoke = new SimTime[nodes.Count];
-    private readonly SimTime[] outdated = new SimTime[nodes.Count];
-    private readonly HashSet<(Role, bool)> known = [];
+    private readonly SimTime[] lastNoticeAt = new SimTime[nodes.Count];
+    private readonly SimTime[] outdatedAt = new SimTime[nodes.Count];
+    private readonly HashSet<(Role, bool)> exits = [];
 
     /// <summary>The roles of nodes that exited on their own, and whether they were outdated.</summary>
-    public IReadOnlySet<(Role Role, bool IsOutdated)> Known => known;
+    public IReadOnlySet<(Role Role, bool IsOutdated)> Exits => exits;
 
     public void On(in TraceEvent entry)
     {
@@ -135,14 +135,14 @@ internal sealed class SelfStops(IReadOnlyList<NodeSpec> nodes) : IProbe
         switch (entry.Notice)
         {
             case Notice.Stopped:
-                if (spoke[node] == entry.At && entry.At > SimTime.Zero)
-                    known.Add((nodes[node].Role, outdated[node] == entry.At));
+                if (lastNoticeAt[node] == entry.At && entry.At > SimTime.Zero)
+                    exits.Add((nodes[node].Role, outdatedAt[node] == entry.At));
                 break;
             case Notice.UnsupportedVersion or Notice.StoppedAtBoundary or Notice.OutsideVersionRange:
-                spoke[node] = outdated[node] = entry.At;
+                lastNoticeAt[node] = outdatedAt[node] = entry.At;
                 break;
             case not Notice.Ending:
-                spoke[node] = entry.At;
+                lastNoticeAt[node] = entry.At;
                 break;
         }
     }

@@ -60,25 +60,27 @@ internal sealed class OlderNames
     public IEnumerable<RunKey> FindAll(RunRecord record) => names.GetValueOrDefault(record.Id, []);
 
     /// <summary>
-    /// Identifies by name the runs with a host's rules, where no plan was stored: their ids cover the rules' code.
-    /// Empty unless the other runs' ids, or else the file's checksum or date, show that the names are of this scenario.
+    /// Identifies the runs with a user's own rules by name if no plan was stored. Their ids cannot be recomputed, as
+    /// they hash the rules' code. Empty unless the other runs' ids, or else the file's checksum or date, show that the
+    /// names are of this scenario.
     /// </summary>
     public IEnumerable<(UInt128 Id, RunKey Key)> WithOwnRules(ScenarioFile file, IReadOnlyList<PlannedRun> plan)
     {
         ILookup<bool, PlannedRun> hasRule = plan.ToLookup(run => OwnRules.Select(run).Length > 0);
         if (!OldPlanning.StoredNoPlans || !hasRule[true].Any()) return [];
-        ILookup<RunKey, UInt128> latest = new NameFiles(results).Parse(build.Hash)
+        ILookup<RunKey, UInt128> storedIds = new NameFiles(results).Parse(build.Hash)
             .ToLookup(entry => entry.Key, entry => entry.Id);
-        ILookup<RunKey, RunRecord> any = build.Records.SelectMany(FindAll, (record, key) => (record, key))
+        ILookup<RunKey, RunRecord> recordsByKey = build.Records.SelectMany(FindAll, (record, key) => (record, key))
             .ToLookup(entry => entry.key, entry => entry.record);
         PlannedRun[] others = [.. hasRule[false].Where(run => IdsOf(run.Key).Any())];
-        return (others.Length > 0 ? others.All(run => build.IdsOf(run).Intersect(IdsOf(run.Key)).Any())
-            : files.IsUnedited(file, plan[0].Scenario.Name))
-            ? hasRule[true].SelectMany(run => IdsOf(run.Key), (run, id) => (id, run.Key))
-            : [];
+        bool isSameScenario = others.Length > 0
+            ? others.All(run => build.IdsOf(run).Intersect(IdsOf(run.Key)).Any())
+            : files.IsUnedited(file, plan[0].Scenario.Name);
+        return isSameScenario ? hasRule[true].SelectMany(run => IdsOf(run.Key), (run, id) => (id, run.Key)) : [];
 
-        IEnumerable<UInt128> IdsOf(RunKey key) => latest.Contains(key) ? latest[key]
-            : digests.GetValueOrDefault(key)?.Count == 1 ? any[key].Select(record => RunId.Short(record.Id)) : [];
+        IEnumerable<UInt128> IdsOf(RunKey key) => storedIds.Contains(key) ? storedIds[key]
+            : digests.GetValueOrDefault(key)?.Count == 1 ? recordsByKey[key].Select(record => RunId.Short(record.Id))
+            : [];
     }
 
     /// <summary>The position of a set among those of its scenario; the baseline set is first.</summary>

@@ -27,40 +27,41 @@ internal sealed class PackCommand(string file, string results, TextWriter output
     {
         if (!zip.EndsWith(".zip", StringComparison.OrdinalIgnoreCase))
             throw new ScenarioException($"--to: '{zip}' does not end in .zip; write '{zip}.zip'");
-        var read = ScenarioFile.Load(file);
+        var loaded = ScenarioFile.Load(file);
         InputPaths.Add(Baseline.PathOf(file));
         NewFile.EnsureWritable("--to", zip);
         (Scenario Scenario, SavedSearch? Search)[] tuned =
-            [.. SavedSearch.Scenarios(read)
-                .Select(candidate => (candidate, SavedSearch.Find(results, read, candidate)))];
+            [.. SavedSearch.Scenarios(loaded)
+                .Select(candidate => (candidate, SavedSearch.Find(results, loaded, candidate)))];
         SavedSearch[] searches = [.. tuned.Select(entry => entry.Search).OfType<SavedSearch>()];
-        IReadOnlyList<PlannedRun> written = Plan.Of(read);
-        PlannedRun[] ownRuns =
+        IReadOnlyList<PlannedRun> written = Plan.Of(loaded);
+        PlannedRun[] plannedRuns =
             [.. written.Concat(searches.SelectMany(search => search.Runs)).DistinctBy(run => run.Key)];
         string[] trials = [.. searches.SelectMany(search => search.RunIds)];
-        string[] plan = [.. ownRuns.Select(run => run.Id).Union(trials)];
+        string[] plannedIds = [.. plannedRuns.Select(run => run.Id).Union(trials)];
         (string Id, string Digest, RunKey Key)[] named =
         [
-            .. from run in ownRuns
+            .. from run in plannedRuns
                let record = store.Find(run)
                where record is not null
                select (run.Id, record.Digest, run.Key),
         ];
-        string[] made = [.. named.Select(run => run.Id).Union(trials.Where(id => store.Find(id, default) is not null))];
-        string[] records = [.. made.Union(Controls.Derive(written).Select(control => control.Id)).Select(store.PathOf)
-            .Concat(plan.Select(store.ViolationPathOf)).Where(File.Exists)
-            .Concat(ShardFile.With(store.Folder, made).Select(file => file.Path))];
+        string[] cachedIds =
+            [.. named.Select(run => run.Id).Union(trials.Where(id => store.Find(id, default) is not null))];
+        string[] records = [.. cachedIds.Union(Controls.Derive(written).Select(control => control.Id))
+            .Select(store.PathOf).Concat(plannedIds.Select(store.ViolationPathOf)).Where(File.Exists)
+            .Concat(ShardFile.With(store.Folder, cachedIds).Select(file => file.Path))];
         if (records.Length == 0)
             throw new ScenarioException($"{results} has no runs of {file} by this build. "
                 + $"Simulate them first: {CommandHint.Executable} run {Quote.Argument(file)}"
                 + $"{CommandHint.Options(null, results)}");
-        (string scenario, IReadOnlyList<(string Name, Func<byte[]>)> inputs) = Inputs(read.Files.Pack());
-        Bundle bundle = new(scenario, made.Length, plan.Length, Build.Name, Build.Hash);
+        (string scenario, IReadOnlyList<(string Name, Func<byte[]>)> inputs) = Inputs(loaded.Files.Pack());
+        Bundle bundle = new(scenario, cachedIds.Length, plannedIds.Length, Build.Name, Build.Hash);
         // Pack each run's scenario, set and seed: records lack them, and a later build cannot derive them.
         byte[] names =
             Encoding.UTF8.GetBytes(string.Concat(RunNames.Lines(named.Select(run => (run.Digest, run.Key)))));
         PlanFiles folder = new(bundle.Results, Build.Hash);
-        StoredPlan[] plans = [.. StoredPlan.Create(read, written),
+        StoredPlan[] plans = [.. StoredPlan.Create(loaded, written),
             .. searches.SelectMany(search => StoredPlan.Create(search.Proposals, search.Runs, isSearch: true))];
         NewFile.Overwrite(zip, stream => bundle.Write(stream,
         [
@@ -73,12 +74,12 @@ internal sealed class PackCommand(string file, string results, TextWriter output
             $"{zip}: {file} with {bundle.RunsText}, {new FileInfo(zip).Length / 1e6:F1} MB\n")
             + $"Inputs, as whole files: {string.Join(", ", inputs.Select(input => input.Name))}\n"
             + $"To open it: flowsim unpack {Quote.Argument(zip)}\n");
-        if (OwnRules.Select(ownRuns) is [_, ..] rules)
+        if (OwnRules.Select(plannedRuns) is [_, ..] rules)
             output.Write($"The results open without {OwnRules.Text(rules)}, which the bundle lacks. Send your program "
                 + "too if others should simulate.\n");
         foreach ((Scenario candidate, SavedSearch? search) in tuned)
             output.Write(search is null
-                ? $"{SavedSearch.Missing(results, read, candidate)}\n"
+                ? $"{SavedSearch.Missing(results, loaded, candidate)}\n"
                 : $"{candidate.Name}: includes the 'tune' search and its proposals\n");
         return ExitCode.Ok;
     }
@@ -111,21 +112,22 @@ internal sealed class PackCommand(string file, string results, TextWriter output
         string scenario = Path.GetFullPath(file);
         string folder = Path.GetDirectoryName(scenario)!;
         List<(string Path, Func<byte[]> Read)> files = [(scenario, () => packed.Root)];
-        foreach ((string mention, byte[] bytes) in packed.Included)
+        foreach ((string reference, byte[] bytes) in packed.Included)
         {
-            if (Path.IsPathRooted(mention))
-                throw new ScenarioException($"{file}: '{mention}' is an absolute path, which will not exist on "
+            if (Path.IsPathRooted(reference))
+                throw new ScenarioException($"{file}: '{reference}' is an absolute path, which will not exist on "
                     + "another machine; write it relative to this file");
-            files.Add((Path.GetFullPath(mention, folder), () => bytes));
+            files.Add((Path.GetFullPath(reference, folder), () => bytes));
         }
 
         string baseline = Baseline.PathOf(scenario);
         if (File.Exists(baseline)) files.Add((baseline, Reader(baseline)));
-        string top = folder;
+        string commonFolder = folder;
         string up = $"..{Path.DirectorySeparatorChar}";
-        while (files.Any(entry => Path.GetRelativePath(top, entry.Path).StartsWith(up, StringComparison.Ordinal)))
-            top = Path.GetDirectoryName(top)!;
-        string NameOf(string path) => Slashed(Path.GetRelativePath(top, path));
+        while (files.Any(entry =>
+            Path.GetRelativePath(commonFolder, entry.Path).StartsWith(up, StringComparison.Ordinal)))
+            commonFolder = Path.GetDirectoryName(commonFolder)!;
+        string NameOf(string path) => Slashed(Path.GetRelativePath(commonFolder, path));
         return (NameOf(scenario),
             [.. files.DistinctBy(entry => entry.Path).Select(entry => (NameOf(entry.Path), entry.Read))]);
     }

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Storage;
 /// <param name="name">The scenario's name in its file.</param>
 internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, OlderNames names, string name)
 {
-    private readonly HashSet<string?> taken = [];
+    private readonly HashSet<string?> usedFiles = [];
     private readonly List<StoredPlan> plans = [.. build.Plans.Where(plan => plan.Name == name)];
 
     /// <summary>
@@ -21,7 +21,7 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
         HashSet<string?> wanted = new(named.Select(run => run.Digest));
         (StoredScenario? best, HashSet<string> covered, bool isGiven) = (null, [], false);
         foreach (ScenarioFile file in
-            files.All.Where(scenarioFile => !taken.Contains(scenarioFile.Name) && Has(scenarioFile)))
+            files.All.Where(scenarioFile => !usedFiles.Contains(scenarioFile.Name) && HasScenario(scenarioFile)))
         {
             foreach (StoredPlan plan in plans.Where(plan => plan.Matches(file))) OfferStored(plan, file.Name);
             if (covered.Count < wanted.Count && best is not { Stored: not null, IsStratified: true }
@@ -37,7 +37,7 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
             if (best?.Stored is null && (!isGiven || best!.IsStratified)) OfferStored(plan, source: null);
         }
 
-        taken.Add(best?.Source);
+        usedFiles.Add(best?.Source);
         if (best?.Stored is { } used) plans.Remove(used);
         return best;
 
@@ -51,18 +51,18 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
 
         void Offer(IEnumerable<string> digests, Func<StoredScenario> load, bool winsTie)
         {
-            HashSet<string> own = new(digests.Where(wanted.Contains));
-            if ((winsTie ? own.IsSupersetOf(covered) : own.IsProperSupersetOf(covered))
-                && StoredScenarioFiles.OrNothing(load) is { } scenario) (best, covered) = (scenario, own);
+            HashSet<string> offered = new(digests.Where(wanted.Contains));
+            if ((winsTie ? offered.IsSupersetOf(covered) : offered.IsProperSupersetOf(covered))
+                && StoredScenarioFiles.OrNothing(load) is { } scenario) (best, covered) = (scenario, offered);
         }
     }
 
     /// <summary>Whether a file that has not been used yet has a set of this name in the scenario.</summary>
-    public bool HasFileWith(string set) => files.All.Where(file => !taken.Contains(file.Name))
+    public bool HasFileWith(string set) => files.All.Where(file => !usedFiles.Contains(file.Name))
         .SelectMany(file => file.Scenarios).Where(scenario => scenario.Name == name)
         .Any(scenario => scenario.Sets.Any(parameterSet => parameterSet.Name == set));
 
-    private bool Has(ScenarioFile file) => file.Scenarios.Any(scenario => scenario.Name == name);
+    private bool HasScenario(ScenarioFile file) => file.Scenarios.Any(scenario => scenario.Name == name);
 
     private StoredScenario PlannedAgain(ScenarioFile file, IReadOnlyList<Measurement> named)
     {

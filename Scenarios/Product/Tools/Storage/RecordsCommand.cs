@@ -24,9 +24,9 @@ internal sealed class RecordsCommand(
     /// <exception cref="ScenarioException">There is no such build.</exception>
     public IReadOnlyList<Measurement> RunsOf(string program)
     {
-        ProgramRecords[] builds = ListBuilds();
+        BuildRecords[] builds = ListBuilds();
         if (builds.Length == 0) throw new ScenarioException($"{results} has no cached runs");
-        ProgramRecords entry = FindByName(program, builds);
+        BuildRecords entry = FindByName(program, builds);
         return Older.Named(entry.Build, entry.Files);
     }
 
@@ -38,7 +38,7 @@ internal sealed class RecordsCommand(
     public int Run(bool isPruned, string? shown = null)
     {
         if (Source is not null && shown is null) throw new ScenarioException("--file requires --program");
-        ProgramRecords[] builds = ListBuilds();
+        BuildRecords[] builds = ListBuilds();
         if (builds.Length == 0)
         {
             output.Write($"{results} has no cached runs\n");
@@ -48,18 +48,18 @@ internal sealed class RecordsCommand(
         foreach (string name in keep) RejectUnknown("--keep", name, builds);
         if (shown is not null)
         {
-            ProgramRecords entry = FindByName(shown, builds);
+            BuildRecords entry = FindByName(shown, builds);
             return Older.Show(entry.Build, entry.Files);
         }
 
         DateTime recent = DateTime.UtcNow - Recently;
         Table(builds, recent).WriteText(output);
-        ProgramRecords[] going = [.. builds.Where(build => WhyKept(build, recent) is null)];
-        StoredFile[] pruned = [.. going.SelectMany(build => build.Files)];
+        BuildRecords[] prunable = [.. builds.Where(build => WhyKept(build, recent) is null)];
+        StoredFile[] pruned = [.. prunable.SelectMany(build => build.Files)];
         // Read the run ids before deleting the files, as they are needed to count the runs.
         Dictionary<StoredFile, UInt128[]> ids = pruned.ToDictionary(file => file, file => file.ShortIds.ToArray());
         if (isPruned) pruned = [.. pruned.Where(file => file.Delete())];
-        foreach (ProgramRecords gone in going.Where(entry => isPruned && entry.Build.Length > 0
+        foreach (BuildRecords gone in prunable.Where(entry => isPruned && entry.Build.Length > 0
             && !entry.Files.Any(file => File.Exists(file.Path))))
         {
             new NameFiles(results).Delete(gone.Build);
@@ -67,28 +67,28 @@ internal sealed class RecordsCommand(
         }
 
         output.Write(pruned.Length == 0 ? "\nnothing to prune\n"
-            : $"\n{(isPruned ? "deleted" : "--prune would delete")}: {Sum(pruned, file => ids[file])}\n");
+            : $"\n{(isPruned ? "deleted" : "--prune would delete")}: {Summarize(pruned, file => ids[file])}\n");
         return ExitCode.Ok;
     }
 
     private OlderRuns Older => new(results, output, error) { Source = Source };
 
-    private ProgramRecords[] ListBuilds() =>
+    private BuildRecords[] ListBuilds() =>
     [
         .. RecordStore.In(results, _ => { }).Files()
             .GroupBy(file => (file.Build, file is { Build: "", IsNewer: true }))
-            .Select(group => new ProgramRecords(group.Key.Build, [.. group])).OrderByDescending(group => group.UsedAt)
+            .Select(group => new BuildRecords(group.Key.Build, [.. group])).OrderByDescending(group => group.UsedAt)
             .ThenBy(group => group.Build, StringComparer.Ordinal),
     ];
 
-    private static ProgramRecords FindByName(string name, ProgramRecords[] builds)
+    private static BuildRecords FindByName(string name, BuildRecords[] builds)
     {
         RejectUnknown("--program", name, builds);
         return builds.First(build => build.IsNamed(name));
     }
 
-    private SummaryTable Table(ProgramRecords[] builds, DateTime recent) => new(
-        $"{results}: {Sum([.. builds.SelectMany(build => build.Files)], file => file.ShortIds)}",
+    private SummaryTable Table(BuildRecords[] builds, DateTime recent) => new(
+        $"{results}: {Summarize([.. builds.SelectMany(build => build.Files)], file => file.ShortIds)}",
         ["build", "runs", "violations", "size", "last used (UTC)", "with --prune"],
         [
             .. builds.Select(build => (IReadOnlyList<string>)
@@ -99,14 +99,14 @@ internal sealed class RecordsCommand(
             ]),
         ], []);
 
-    private string? WhyKept(ProgramRecords build, DateTime recent) =>
+    private string? WhyKept(BuildRecords build, DateTime recent) =>
         build.Build == Build.Hash ? "this build"
         : keep.Any(build.IsNamed) ? "--keep"
         : build.Files.Any(file => file.IsNewer) ? "newer format"
         : build.UsedAt > recent ? "used within a day"
         : null;
 
-    private static void RejectUnknown(string option, string name, ProgramRecords[] builds)
+    private static void RejectUnknown(string option, string name, BuildRecords[] builds)
     {
         if (builds.Any(build => build.IsNamed(name))) return;
         string[] names = [.. builds.Where(build => build.Build.Length > 0).Select(build => build.Name)];
@@ -114,14 +114,14 @@ internal sealed class RecordsCommand(
             $"{option}: no cached runs of build '{name}'; {Suggestions.Allowed(name, names)}");
     }
 
-    private static string Sum(IReadOnlyList<StoredFile> files, Func<StoredFile, IEnumerable<UInt128>> ids)
+    private static string Summarize(IReadOnlyList<StoredFile> files, Func<StoredFile, IEnumerable<UInt128>> ids)
     {
         string[] parts =
         [
             .. new[]
                 { (CacheFileKind.Run, "run"), (CacheFileKind.Violation, "violation"),
                     (CacheFileKind.Damaged, "damaged record") }
-                .Select(kind => (Number: Runs(files, kind.Item1, ids), kind.Item2))
+                .Select(kind => (Number: CountRuns(files, kind.Item1, ids), kind.Item2))
                 .Append((Number: files.Count(file => file.IsNewer), "newer file"))
                 .Where(kind => kind.Number > 0)
                 .Select(kind => FormattableString.Invariant(
@@ -131,10 +131,10 @@ internal sealed class RecordsCommand(
     }
 
     private static string Count(IReadOnlyList<StoredFile> files, CacheFileKind kind) =>
-        Runs(files, kind, file => file.ShortIds).ToString("N0", CultureInfo.InvariantCulture);
+        CountRuns(files, kind, file => file.ShortIds).ToString("N0", CultureInfo.InvariantCulture);
 
     /// <summary>Counts distinct runs, as a repeated shard stores the same runs again.</summary>
-    private static int Runs(IReadOnlyList<StoredFile> files, CacheFileKind kind,
+    private static int CountRuns(IReadOnlyList<StoredFile> files, CacheFileKind kind,
         Func<StoredFile, IEnumerable<UInt128>> ids) =>
         kind == CacheFileKind.Damaged
             ? files.Count(file => file.Kind == kind && !file.IsNewer)
@@ -144,7 +144,7 @@ internal sealed class RecordsCommand(
         FormattableString.Invariant($"{files.Sum(file => file.Bytes) / 1e6:N1} MB");
 
     /// <summary>One build's stored files; the fingerprint is empty for damaged files.</summary>
-    private sealed record ProgramRecords(string Build, IReadOnlyList<StoredFile> Files)
+    private sealed record BuildRecords(string Build, IReadOnlyList<StoredFile> Files)
     {
         public string Name { get; } =
             Build.Length > 0 ? Scenarios.Build.ShortOf(Build) : Files[0].IsNewer ? "(unknown)" : "(damaged)";

@@ -46,11 +46,13 @@ internal sealed class StoredReports(
     public void Write(StoredVersion version)
     {
         (Measurement[] runs, StoredScenario? scenario, _) = version;
-        ScenarioOutcome? ownOutcome = scenario is { Runs: var on } && on.Completed.Count + on.Failures.Count > 0
-            ? Evaluator.Evaluate(on)
+        ScenarioOutcome? plannedOutcome = scenario is { Runs: var stored }
+            && stored.Completed.Count + stored.Failures.Count > 0
+            ? Evaluator.Evaluate(stored)
             : null;
         // Prefer runs evaluated with their scenario file: some divergence metrics need the time window that it sets.
-        Dictionary<RunKey, Measurement> evaluated = (ownOutcome?.Source!.Variants.Prepend(ownOutcome.Source) ?? [])
+        Dictionary<RunKey, Measurement> evaluated =
+            (plannedOutcome?.Source!.Variants.Prepend(plannedOutcome.Source) ?? [])
             .SelectMany(variant => variant.Measured).ToDictionary(run => run.Key);
         runs = [.. runs.Select(run => evaluated.TryGetValue(run.Key, out Measurement? same)
             ? same with { Views = run.Views, Finality = run.Finality, CompressionFactor = run.CompressionFactor }
@@ -63,8 +65,8 @@ internal sealed class StoredReports(
         foreach (Measurement[] variant in variants)
             WriteTables(variant, version, version.IsReported && !variant.Any(run => evaluated.ContainsKey(run.Key)));
         reported.UnionWith(runs.Select(run => run.Digest));
-        controls.UnionWith((ownOutcome?.Source!.Control?.Measured ?? []).Select(run => run.Digest));
-        if (ownOutcome is not null) WriteAnswer(ownOutcome, version with { Runs = runs }, evaluated);
+        controls.UnionWith((plannedOutcome?.Source!.Control?.Measured ?? []).Select(run => run.Digest));
+        if (plannedOutcome is not null) WriteAnswer(plannedOutcome, version with { Runs = runs }, evaluated);
         PrintFailures();
     }
 
@@ -83,9 +85,9 @@ internal sealed class StoredReports(
             .OrderBy(record => record.Id, StringComparer.Ordinal).Select(record => record.Measurement)];
         if (runs.Length == 0) return;
         ReportFolder reports = Reports("unnamed", new StoredVersion(runs, null, 1), GapsOf(runs, isPlanned: false));
-        reports.Text("runs.csv", text => CsvFormat.Write(text, Anonymous(RunsCsv.Columns, run => run), runs));
+        reports.Text("runs.csv", text => CsvFormat.Write(text, ColumnsWithoutNames(RunsCsv.Columns, run => run), runs));
         reports.Text("views.csv", text =>
-            CsvFormat.Write(text, Anonymous(ViewsCsv.Columns, row => row.Run), ViewsCsv.Rows(runs)));
+            CsvFormat.Write(text, ColumnsWithoutNames(ViewsCsv.Columns, row => row.Run), ViewsCsv.Rows(runs)));
         output.Write($"\n{Count(runs.Length, "run")} not compared: no runs.csv, baseline file or scenario file here "
             + "gives the scenario, set and seed. Trials of a 'tune' search have none; for other runs, name their file "
             + "with --file, or first write their report with the build that simulated them. "
@@ -99,7 +101,7 @@ internal sealed class StoredReports(
         (string name, StoredScenario scenario) = (outcome.Result.Scenario, version.Scenario!);
         Measurement[] runs = [.. version.Runs.Where(run => run.Key.Scenario == name)];
         bool hasOtherSeeds = !runs.All(run => evaluated.ContainsKey(run.Key));
-        (NotStored Gap, bool IsSo)[] ofAnswer =
+        (NotStored Gap, bool Applies)[] answerGaps =
         [
             (NotStored.Search, names.IsSearch(name)), (NotStored.Seeds, hasOtherSeeds),
             (NotStored.Runs, outcome.Result.Runs + scenario.Violations < outcome.Result.PlannedRuns),
@@ -113,16 +115,16 @@ internal sealed class StoredReports(
         bool hasViews = outcome.ReportFile is ScenarioOutcome.SummaryFile;
         NotStored[] gaps = [.. GapsOf(version.Runs, isPlanned: true)
             .Where(gap => hasViews || gap is not NotStored.Views)
-            .Concat(ofAnswer.Where(entry => entry.IsSo).Select(entry => entry.Gap)).Order()];
+            .Concat(answerGaps.Where(entry => entry.Applies).Select(entry => entry.Gap)).Order()];
         outcome = WithGaps(outcome, gaps);
-        TextWriter shown = version.IsReported ? output : TextWriter.Null;
-        shown.Write($"\nFrom {scenario.File}{(scenario.Source is null ? ", as it was simulated" : "")}:\n");
-        PlanNotes.Print(outcome.Source!.Completed.Select(run => run.Run), shown);
-        new TerminalExporter(shown, columns: null).Export(outcome);
+        TextWriter writer = version.IsReported ? output : TextWriter.Null;
+        writer.Write($"\nFrom {scenario.File}{(scenario.Source is null ? ", as it was simulated" : "")}:\n");
+        PlanNotes.Print(outcome.Source!.Completed.Select(run => run.Run), writer);
+        new TerminalExporter(writer, columns: null).Export(outcome);
         new ReportFiles(outcome, Reports(name, version, gaps, scenario.File)).Add(".json");
         ReportFolder reports = Reports(name, version, gaps);
         new ReportFiles(outcome, reports).Add(".md", ".csv");
-        if (outcome.Runs.Count > 0) shown.Write($"Report: {WritePage(outcome, scenario.File, reports)}\n");
+        if (outcome.Runs.Count > 0) writer.Write($"Report: {WritePage(outcome, scenario.File, reports)}\n");
         if (!hasOtherSeeds) return;
         reports.Text("runs.csv", text => RunsCsv.Write(text, runs));
         if (hasViews) reports.Text("views.csv", text => ViewsCsv.Write(text, runs));
@@ -203,7 +205,8 @@ internal sealed class StoredReports(
     /// The CSV columns for runs whose set and seed are unknown. An extra column holds a prefix of the record's id,
     /// which <see cref="Records.StoredFile.Read"/> stores as the set name.
     /// </summary>
-    private static Column<TRow>[] Anonymous<TRow>(IReadOnlyList<Column<TRow>> columns, Func<TRow, Measurement> run) =>
+    private static Column<TRow>[] ColumnsWithoutNames<TRow>(
+        IReadOnlyList<Column<TRow>> columns, Func<TRow, Measurement> run) =>
     [
         .. columns.Select(column =>
             column.Name is "set" or "seed" ? new Column<TRow>(column.Name, "", _ => "") : column),

@@ -83,8 +83,8 @@ internal sealed class StoredScenario
     public int Violations => violations.Count;
 
     public bool HasOtherStrataThan(StoredPlan stored) =>
-        (variants[0].Strata, stored.Designs.GetValueOrDefault(stored.Name)?.Strata) is ({ } strata, { } then)
-        && !then.IsLike(StoredDesign.Sample.Of(strata));
+        (variants[0].Strata, stored.Designs.GetValueOrDefault(stored.Name)?.Strata) is ({ } strata, { } storedStrata)
+        && !storedStrata.IsLike(StoredDesign.Sample.Of(strata));
 
     /// <summary>The plan that was made again; null if it is stored, or if runs are missing.</summary>
     public StoredPlan? PlanToStore(OlderNames names) => Stored is not null

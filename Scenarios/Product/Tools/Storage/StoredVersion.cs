@@ -24,31 +24,31 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
     private static List<StoredVersion> FindAll(PlanSearch search, Measurement[] named)
     {
         List<StoredVersion> versions = [];
-        Measurement[] left = named;
+        Measurement[] remaining = named;
         HashSet<Measurement> renamed = new(ReferenceEqualityComparer.Instance);
-        while (left.Length > 0 && search.Next(left) is { } scenario)
+        while (remaining.Length > 0 && search.Next(remaining) is { } scenario)
         {
-            Measurement[] runs = scenario.RunsAmong(left);
+            Measurement[] runs = scenario.RunsAmong(remaining);
             versions.Add(new StoredVersion(
                 [.. runs.Select(run => run with { CompressionFactor = scenario.Compression?.Factor ?? 1 })],
                 scenario, versions.Count + 1));
             // Drop the runs that this scenario version covers. Runs of different sets can have the same digest, so
             // compare run keys too. A run of a set that it lacks was renamed, unless another file has that set.
             ILookup<string?, RunKey> used = runs.ToLookup(run => run.Digest, run => run.Key);
-            renamed.UnionWith(left.Where(run => used.Contains(run.Digest) && !scenario.Has(run.Key.Set)));
-            left = [.. left.Where(run =>
+            renamed.UnionWith(remaining.Where(run => used.Contains(run.Digest) && !scenario.Has(run.Key.Set)));
+            remaining = [.. remaining.Where(run =>
                 !used[run.Digest].Contains(run.Key) && (!renamed.Contains(run) || search.HasFileWith(run.Key.Set)))];
         }
 
-        left = [.. left.Where(run => !renamed.Contains(run))];
-        if (left.Length == 0) return versions;
+        remaining = [.. remaining.Where(run => !renamed.Contains(run))];
+        if (remaining.Length == 0) return versions;
         // If the remaining runs belong to sets that were edited or removed later, report them together with the other
         // sets' runs, unless the scenario has a map or an upgrade.
         if (versions is [{ Scenario.Runs.Scenario.Map: null } only] && named.All(run => run.Upgrade is null)
-            && !left.Select(run => run.Key.Set).Intersect(only.Runs.Select(run => run.Key.Set))
+            && !remaining.Select(run => run.Key.Set).Intersect(only.Runs.Select(run => run.Key.Set))
                 .Any())
-            (versions, left) = ([], named);
-        versions.Add(new StoredVersion([.. left.DistinctBy(run => run.Key)
+            (versions, remaining) = ([], named);
+        versions.Add(new StoredVersion([.. remaining.DistinctBy(run => run.Key)
             .Select(run => run with { CompressionFactor = MayBeCompressed(run) ? null : 1 })],
             null, versions.Count + 1));
         return versions;

@@ -23,52 +23,53 @@ internal sealed class UnpackCommand(string zip, TextWriter output)
         if (folder.Length == 0 || Path.Exists(folder))
             throw new ScenarioException($"'{folder}' already exists; name a new folder with --to");
         NewFile.RemoveLeftoversOf(Path.TrimEndingDirectorySeparator(folder));
-        string made = NewFile.Beside(Path.TrimEndingDirectorySeparator(folder));
+        string staging = NewFile.Beside(Path.TrimEndingDirectorySeparator(folder));
         Bundle bundle;
         try
         {
             using ZipArchive archive = ZipFile.OpenRead(zip);
-            bundle = Described(archive);
-            foreach (ZipArchiveEntry entry in archive.Entries) Extract(entry, bundle, made);
-            Directory.Move(made, folder);
+            bundle = ReadManifest(archive);
+            foreach (ZipArchiveEntry entry in archive.Entries) Extract(entry, bundle, staging);
+            Directory.Move(staging, folder);
         }
         catch (InvalidDataException broken)
         {
-            throw Wrong($"not a zip file, or damaged ({InputFile.OneLine(broken.Message)}); get a new copy");
+            throw CreateError($"not a zip file, or damaged ({InputFile.OneLine(broken.Message)}); get a new copy");
         }
         finally
         {
-            if (Directory.Exists(made)) Directory.Delete(made, recursive: true);
+            if (Directory.Exists(staging)) Directory.Delete(staging, recursive: true);
         }
 
         Print(bundle, folder);
         return ExitCode.Ok;
     }
 
-    private ScenarioException Wrong(string what) => new($"{zip}: {what}");
+    private ScenarioException CreateError(string what) => new($"{zip}: {what}");
 
     /// <summary>Reads the manifest, and checks that the archive has exactly the listed files and no path traversal.
     /// </summary>
-    private Bundle Described(ZipArchive archive)
+    private Bundle ReadManifest(ZipArchive archive)
     {
         if (archive.GetEntry(Bundle.Name) is { } newer && Bundle.HasOtherVersion(TextOf(newer)))
-            throw Wrong($"this bundle was packed by another version of FlowSim, which {Build.Name} cannot read; update "
+            throw CreateError(
+                $"this bundle was packed by another version of FlowSim, which {Build.Name} cannot read; update "
                 + "FlowSim");
         if (archive.GetEntry(Bundle.Name) is not { } entry || Bundle.Read(TextOf(entry)) is not { } bundle)
-            throw Wrong($"not a FlowSim bundle: it has no valid {Bundle.Name}; create one with 'flowsim pack'");
+            throw CreateError($"not a FlowSim bundle: it has no valid {Bundle.Name}; create one with 'flowsim pack'");
         string[] names =
             [.. archive.Entries.Select(archiveEntry => archiveEntry.FullName).Where(name => name is not Bundle.Name)];
-        if (names.FirstOrDefault(LeadsOut) is { } outside)
-            throw Wrong($"'{outside}' points outside the bundle's folder; do not trust this file");
+        if (names.FirstOrDefault(EscapesFolder) is { } outside)
+            throw CreateError($"'{outside}' points outside the bundle's folder; do not trust this file");
         if (names.Concat(bundle.Sums.Keys).FirstOrDefault(name => !bundle.Sums.ContainsKey(name)
-            || names.Count(text => text == name) != 1) is { } odd)
-            throw Wrong($"'{odd}' is missing, or not listed in {Bundle.Name}; get a new copy");
+            || names.Count(text => text == name) != 1) is { } mismatched)
+            throw CreateError($"'{mismatched}' is missing, or not listed in {Bundle.Name}; get a new copy");
         if (!bundle.Sums.ContainsKey(bundle.Scenario))
-            throw Wrong($"'{bundle.Scenario}', its scenario file, is missing; get a new copy");
+            throw CreateError($"'{bundle.Scenario}', its scenario file, is missing; get a new copy");
         return bundle;
     }
 
-    private static bool LeadsOut(string name) => name.AsSpan().ContainsAny('\\', ':')
+    private static bool EscapesFolder(string name) => name.AsSpan().ContainsAny('\\', ':')
         || name.Split('/').Any(part => part is "" or "." or "..");
 
     private void Extract(ZipArchiveEntry entry, Bundle bundle, string folder)
@@ -76,7 +77,7 @@ internal sealed class UnpackCommand(string zip, TextWriter output)
         byte[] bytes = BytesOf(entry);
         if (entry.FullName is not Bundle.Name && bundle.Sums[entry.FullName]
             != Convert.ToHexStringLower(SHA256.HashData(bytes)))
-            throw Wrong($"'{entry.FullName}' is damaged; get a new copy");
+            throw CreateError($"'{entry.FullName}' is damaged; get a new copy");
         string path = Path.Combine(folder, entry.FullName);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         File.WriteAllBytes(path, bytes);
@@ -103,12 +104,12 @@ internal sealed class UnpackCommand(string zip, TextWriter output)
 
     private void Print(Bundle bundle, string folder)
     {
-        bool isThis = bundle.Sources == Build.Hash;
+        bool hasSameSimulator = bundle.Sources == Build.Hash;
         string whose = bundle.BuildName == Build.Name ? "this build" : "a build with the same simulator";
-        string Word(string entry) =>
+        string QuotePath(string entry) =>
             Quote.Argument(Path.Combine(folder, entry.Replace('/', Path.DirectorySeparatorChar)));
-        string results = $"--out {Word(bundle.Results)}";
-        string words = $"{Word(bundle.Scenario)} {results}";
+        string results = $"--out {QuotePath(bundle.Results)}";
+        string words = $"{QuotePath(bundle.Scenario)} {results}";
         output.Write($"{folder}: {bundle.Scenario} with {bundle.RunsText}; all checksums match\n");
         string records = $"flowsim records {results} --program {Build.ShortOf(bundle.Sources)}";
         if (RulesOf(bundle, folder) is [_, ..] rules)
@@ -122,7 +123,7 @@ internal sealed class UnpackCommand(string zip, TextWriter output)
             return;
         }
 
-        output.Write(isThis
+        output.Write(hasSameSimulator
             ? $"""
                 simulated by {whose}, {bundle.BuildName}
                   show the results:            {CommandHint.Executable} run {words}

@@ -16,9 +16,9 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
     /// </summary>
     public Action<Point, IReadOnlyList<double>>? Leading { get; init; }
 
-    private Point Home => tuned.Space.Home;
+    private Point Reference => tuned.Space.Home;
 
-    private int Left => budget.Trials - runs.Spent;
+    private int TrialsLeft => budget.Trials - runs.Spent;
 
     /// <summary>The proposals with their names, the flags-only ones first.</summary>
     /// <exception cref="ScenarioException">Nodes reject every set in the ranges.</exception>
@@ -28,8 +28,9 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
         Search search = null!;
         foreach ((int track, int varied) in budget.Tracks.Index())
         {
-            int later = budget.Tracks.Skip(track + 1).Sum(), left = Left - budget.Pruning;
-            int share = later == 0 ? left : Math.Min(left * varied / (varied + later), left - budget.Generation);
+            int variedLater = budget.Tracks.Skip(track + 1).Sum(), available = TrialsLeft - budget.Pruning;
+            int share = variedLater == 0 ? available
+                : Math.Min(available * varied / (varied + variedLater), available - budget.Generation);
             int[] free = varied == tuned.Space.Levels.Count ? [.. Enumerable.Range(0, varied)] : [.. tuned.Flags];
             (search, Point[] found) = SearchIn(free, share, [.. tracks.SelectMany(before => before.Take(1))]);
             tracks.Add(found);
@@ -47,20 +48,20 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
     /// <summary>Searches the given parameters, keeping the others at the reference set's values.</summary>
     private (Search Search, Point[] Found) SearchIn(int[] free, int trials, Point[] start)
     {
-        Point Whole(Point part) => new([.. Home.Levels.Select((level, at) =>
-            Array.IndexOf(free, at) is >= 0 and var i ? part.Levels[i] : level)]);
-        Point Part(Point whole) => new([.. free.Select(at => whole.Levels[at])]);
-        Space space = new([.. free.Select(at => tuned.Space.Levels[at])], Part(Home),
-            part => tuned.IsAllowed(Whole(part), free));
+        Point Expand(Point part) => new([.. Reference.Levels.Select((level, parameter) =>
+            Array.IndexOf(free, parameter) is >= 0 and var i ? part.Levels[i] : level)]);
+        Point Project(Point whole) => new([.. free.Select(parameter => whole.Levels[parameter])]);
+        Space space = new([.. free.Select(parameter => tuned.Space.Levels[parameter])], Project(Reference),
+            part => tuned.IsAllowed(Expand(part), free));
         Search search = null!;
         search = new Search(space,
-            requested => runs.Make([.. requested.Select(entry => (Whole(entry.Set), entry.Seed))]),
-            left => Leading?.Invoke(Whole(left[0]), search.Means(left[0])))
+            requested => runs.Make([.. requested.Select(entry => (Expand(entry.Set), entry.Seed))]),
+            survivors => Leading?.Invoke(Expand(survivors[0]), search.Means(survivors[0])))
         {
-            Start = [.. start.Select(Part)],
+            Start = [.. start.Select(Project)],
         };
         IReadOnlyList<Point> found = search.Find(Math.Max(Search.Smallest, budget.WithoutReferences(trials)));
-        return (search, [.. found.Select(Whole).Where(set => !set.Equals(Home))]);
+        return (search, [.. found.Select(Expand).Where(set => !set.Equals(Reference))]);
     }
 
     /// <summary>
@@ -71,20 +72,22 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
     {
         int sets = budget.Tracks.Sum(varied => varied + 1) + budget.References;
         IReadOnlyList<(int Seed, double Weight)> sample =
-            search.Sample(Math.Max(TuneBudget.StepSeeds, Left / sets));
-        int[] order = [.. Enumerable.Range(0, Home.Levels.Count).OrderBy(at => tuned.Flags.Contains(at))];
-        Pruner pruner = new(Home, order, tuned.Starts, runs.Make, sample);
+            search.Sample(Math.Max(TuneBudget.StepSeeds, TrialsLeft / sets));
+        int[] order =
+            [.. Enumerable.Range(0, Reference.Levels.Count).OrderBy(parameter => tuned.Flags.Contains(parameter))];
+        Pruner pruner = new(Reference, order, tuned.Starts, runs.Make, sample);
         List<Point> pruned = [];
         foreach ((int rank, Point set) in tracks.SelectMany(found => found.Index()).OrderBy(entry => entry.Index)
             .DistinctBy(entry => entry.Item))
         {
-            if (rank == 0 || Left >= (pruner.Changes(set) + 1) * sample.Count)
-                pruned.Add(pruner.Pruned(set, () => Left >= sample.Count));
+            if (rank == 0 || TrialsLeft >= (pruner.Changes(set) + 1) * sample.Count)
+                pruned.Add(pruner.Pruned(set, () => TrialsLeft >= sample.Count));
         }
 
         // Keep both flags-only proposals and those that change constants. The later runs with fresh seeds decide
         // whether a flow-go release pays off.
         return pruned.Distinct().GroupBy(tuned.NeedsRelease).OrderBy(track => track.Key).SelectMany(track =>
-            pruner.Merged(track.OrderBy(pruner.Changes)).OrderBy(pruned.IndexOf).Take(TuneBudget.Found / tracks.Count));
+            pruner.Merged(track.OrderBy(pruner.Changes)).OrderBy(pruned.IndexOf)
+                .Take(TuneBudget.MaxProposals / tracks.Count));
     }
 }

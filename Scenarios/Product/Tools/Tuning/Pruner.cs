@@ -4,13 +4,13 @@ namespace FlowSim.Scenarios.Tuning;
 /// Reverts a candidate set's changes whose effect is within the equivalence margin, and merges equivalent candidates.
 /// </summary>
 /// <remarks>This only selects what is proposed. Every reported value comes from fresh seeds.</remarks>
-/// <param name="home">The reference set.</param>
+/// <param name="reference">The reference set.</param>
 /// <param name="order">The parameters in the order in which they are reverted: those that need a release first.</param>
-/// <param name="starts">Whether a node accepts a set at startup.</param>
-/// <param name="make">Simulates trials; repeated ones are cached.</param>
+/// <param name="isAccepted">Whether a node accepts a set at startup.</param>
+/// <param name="simulate">Simulates trials; repeated ones are cached.</param>
 /// <param name="sample">The seeds to compare on, with weights that add up to 1.</param>
-internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Point> starts,
-    Func<IReadOnlyList<(Point Set, int Seed)>, IReadOnlyList<Trial>> make,
+internal sealed class Pruner(Point reference, IReadOnlyList<int> order, Predicate<Point> isAccepted,
+    Func<IReadOnlyList<(Point Set, int Seed)>, IReadOnlyList<Trial>> simulate,
     IReadOnlyList<(int Seed, double Weight)> sample)
 {
     /// <summary>
@@ -20,26 +20,27 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
     private const double LargeLoss = 3;
 
     /// <summary>How many parameters a set changes.</summary>
-    public int Changes(Point set) => order.Count(at => set.Levels[at] != home.Levels[at]);
+    public int Changes(Point set) => order.Count(parameter => set.Levels[parameter] != reference.Levels[parameter]);
 
     /// <summary>The set without its unnecessary changes; the reference set if none is necessary.</summary>
     /// <remarks>Each step is compared with the original set too, so small losses cannot add up.</remarks>
     /// <param name="canAfford">Whether the budget allows one more set to be tried.</param>
     public Point Pruned(Point set, Func<bool> canAfford)
     {
-        if (!Gains(set, home)) return home;
+        if (!Beats(set, reference)) return reference;
         // Limit how much worsening is treated as noise, so that reverting changes cannot undo the improvement for which
         // this parameter set was selected.
-        double noise = Math.Clamp(Differences(set, home).Max(gain => gain.Mean) / 2, 1, LargeLoss);
+        double noise = Math.Clamp(Differences(set, reference).Max(gain => gain.Mean) / 2, 1, LargeLoss);
         Point kept = set;
         for (Point? before = null; !kept.Equals(before);)
         {
             before = kept;
-            foreach (int at in order)
+            foreach (int parameter in order)
             {
-                Point without = new([.. kept.Levels.Select((level, i) => i == at ? home.Levels[at] : level)]);
-                if (!without.Equals(kept) && !without.Equals(home) && starts(without) && canAfford()
-                    && !Gains(kept, without, noise) && !Gains(set, without, noise)) kept = without;
+                Point without =
+                    new([.. kept.Levels.Select((level, i) => i == parameter ? reference.Levels[parameter] : level)]);
+                if (!without.Equals(kept) && !without.Equals(reference) && isAccepted(without) && canAfford()
+                    && !Beats(kept, without, noise) && !Beats(set, without, noise)) kept = without;
             }
         }
 
@@ -53,7 +54,7 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
         List<Point> kept = [];
         foreach (Point set in simplestFirst)
         {
-            if (!set.Equals(home) && kept.TrueForAll(other => Gains(set, other))) kept.Add(set);
+            if (!set.Equals(reference) && kept.TrueForAll(other => Beats(set, other))) kept.Add(set);
         }
 
         return kept;
@@ -64,10 +65,12 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
     /// equivalence margin in some metric under some condition.
     /// </summary>
     /// <param name="noise">The largest gain, in margins, that is ignored if it is within two standard errors.</param>
-    private bool Gains(Point set, Point other, double noise = 1)
+    private bool Beats(Point set, Point other, double noise = 1)
     {
-        int ownOut = TrialsOf(set).Count(trial => trial.IsOut), otherOut = TrialsOf(other).Count(trial => trial.IsOut);
-        return otherOut > 2 * ownOut || (2 * otherOut > sample.Count && 2 * ownOut <= sample.Count)
+        int ownFailures = TrialsOf(set).Count(trial => trial.IsOut);
+        int otherFailures = TrialsOf(other).Count(trial => trial.IsOut);
+        bool onlyOtherMostlyFails = 2 * otherFailures > sample.Count && 2 * ownFailures <= sample.Count;
+        return otherFailures > 2 * ownFailures || onlyOtherMostlyFails
             || Differences(set, other).Any(gain => gain.Mean > Math.Clamp(2 * gain.Error, 1, noise));
     }
 
@@ -75,15 +78,15 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
     private IEnumerable<(double Mean, double Error)> Differences(Point set, Point other)
     {
         (IReadOnlyList<Trial> ownTrials, IReadOnlyList<Trial> others) = (TrialsOf(set), TrialsOf(other));
-        return Enumerable.Range(0, ownTrials[0].ByCondition.Count).Select(aim =>
+        return Enumerable.Range(0, ownTrials[0].ByCondition.Count).Select(objective =>
         {
             (double Gain, double Weight)[] pairs = [.. sample.Select((seed, i) =>
-                (others[i].ByCondition[aim] - ownTrials[i].ByCondition[aim], seed.Weight))];
+                (others[i].ByCondition[objective] - ownTrials[i].ByCondition[objective], seed.Weight))];
             double mean = pairs.Sum(pair => pair.Weight * pair.Gain);
-            return (mean, Math.Sqrt(pairs.Select(pair => pair.Weight * (pair.Gain - mean)).Sum(off => off * off)
-                * pairs.Length / (pairs.Length - 1)));
+            double sumOfSquares = pairs.Select(pair => pair.Weight * (pair.Gain - mean)).Sum(term => term * term);
+            return (mean, Math.Sqrt(sumOfSquares * pairs.Length / (pairs.Length - 1)));
         });
     }
 
-    private IReadOnlyList<Trial> TrialsOf(Point set) => make([.. sample.Select(entry => (set, entry.Seed))]);
+    private IReadOnlyList<Trial> TrialsOf(Point set) => simulate([.. sample.Select(entry => (set, entry.Seed))]);
 }

@@ -36,42 +36,43 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         TrialRuns trials = new(tuned, source, checksInvariants: true, cancel) { Made = log.AddTrial };
         IReadOnlyList<(string Name, Point Set)> found = new Proposer(tuned, trials).Find();
         ScenarioFile proposals = tuned.WithProposals(found);
-        var on = ScenarioRuns.Simulate(proposals, proposals.Scenarios[0], source, cancel);
-        if (on.Completed.Count > 0)
+        var confirmation = ScenarioRuns.Simulate(proposals, proposals.Scenarios[0], source, cancel);
+        if (confirmation.Completed.Count > 0)
             return new SearchEvaluation(tuned, proposals, found, source, checksInvariants: true, cancel)
-            { Log = log }.Evaluate(on);
-        ScenarioOutcome failed = Evaluator.CommonOutcome(on);
+            { Log = log }.Evaluate(confirmation);
+        ScenarioOutcome failed = Evaluator.CommonOutcome(confirmation);
         return failed with { Result = failed.Result with { PlannedSubject = AnswerSubject.Tune } };
     }
 
     /// <summary>
     /// Evaluates the confirmation runs. A verdict that a model variant reverses is not treated as a failure.
     /// </summary>
-    public ScenarioOutcome Evaluate(ScenarioRuns on)
+    public ScenarioOutcome Evaluate(ScenarioRuns confirmation)
     {
-        StudyComparison comparison = on.Comparison;
-        ScenarioOutcome outcome = Evaluator.EvaluateSets(on, comparison.WithDefaultMetric());
-        Log.Add("confirmation", on);
+        StudyComparison comparison = confirmation.Comparison;
+        ScenarioOutcome outcome = Evaluator.EvaluateSets(confirmation, comparison.WithDefaultMetric());
+        Log.Add("confirmation", confirmation);
         return outcome with
         {
-            Result = Evaluate(on, comparison, outcome.Result),
+            Result = Evaluate(confirmation, comparison, outcome.Result),
             Rows = Log.Rows,
             Comparison = comparison,
-            FailureMessages = new BoundEvaluation(on).FailureMessages,
+            FailureMessages = new BoundEvaluation(confirmation).FailureMessages,
         };
     }
 
-    private ScenarioResult Evaluate(ScenarioRuns on, StudyComparison comparison, ScenarioResult result)
+    private ScenarioResult Evaluate(ScenarioRuns confirmation, StudyComparison comparison, ScenarioResult result)
     {
         bool hasDefault = comparison.Decisive == 0;
         comparison = comparison.WithDefaultMetric();
-        ParameterSet today = on.Scenario.Sets[0];
+        ParameterSet baseline = confirmation.Scenario.Sets[0];
         // Without a run of the baseline set there is nothing to compare with; the result's problems give the reason.
-        if (comparison.Study.Sets[0] != today.Name) return result with { PlannedSubject = AnswerSubject.Tune };
+        if (comparison.Study.Sets[0] != baseline.Name) return result with { PlannedSubject = AnswerSubject.Tune };
         TuneResult tune = TuneEvaluation.Evaluate(comparison,
-            [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))], searchedFlags: tuned.Flags.Count > 0);
+            [.. confirmation.Scenario.Sets.Skip(1).Select(set => Describe(set, baseline))],
+            searchedFlags: tuned.Flags.Count > 0);
         string[] chosen = [.. tune.Chosen.Select(proposedSet => proposedSet.Set)];
-        ScenarioRuns? varied = chosen.Length == 0 ? null : UnderVariants([today.Name, .. chosen]);
+        ScenarioRuns? varied = chosen.Length == 0 ? null : UnderVariants([baseline.Name, .. chosen]);
         if (varied is not null) Log.Add("robustness", varied);
         IReadOnlyList<VariantComparison> variants = varied?.Robustness.Variants ?? [];
         tune = tune with
@@ -82,19 +83,19 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
                 {
                     WorstStep = PointOf(proposedSet.Set) is { } point ? WorstStep(point, comparison) : null,
                     Variants = variants.Count < 2 ? null
-                        : RobustnessResult.Of(variants, [proposedSet.Set], [today.Name, proposedSet.Set]),
+                        : RobustnessResult.Of(variants, [proposedSet.Set], [baseline.Name, proposedSet.Set]),
                 })],
         };
         return TuneEvaluation.With(Evaluator.Tolerating(result, ProblemKind.VerdictReversed), comparison, tune) with
         {
             HasDefaultMetric = hasDefault,
             IdleKeys = tuned.Scenario.IdleKeys?.Value ?? [],
-            Unchanged = WithSearch(result.Unchanged, on.Scenario),
+            Unchanged = WithSearch(result.Unchanged, confirmation.Scenario),
             OverriddenConditions = [.. result.OverriddenConditions.Union(varied?.OverriddenConditions ?? [])],
         };
     }
 
-    /// <summary>Adds a search in which no candidate changed a run. It then stands for the proposals.</summary>
+    /// <summary>Adds a search in which no candidate changed a run. Its entry replaces those of the proposals.</summary>
     private UnchangedRuns WithSearch(UnchangedRuns confirmed, Scenario scenario)
     {
         if (Log.UnchangedSeeds is not { } seeds) return confirmed;
@@ -113,33 +114,34 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         };
     }
 
-    private ProposedSet Describe(ParameterSet set, ParameterSet today) => new(set.Name,
+    private ProposedSet Describe(ParameterSet set, ParameterSet baseline) => new(set.Name,
     [
-        .. Changes(ParameterFormat.FlagSettings, set, today), .. Changes(ParameterFormat.ConstantSettings, set, today),
-        .. Changes(RulesFormat.All, set, today), .. OtherChanges(set, today),
+        .. Changes(ParameterFormat.FlagSettings, set, baseline),
+        .. Changes(ParameterFormat.ConstantSettings, set, baseline),
+        .. Changes(RulesFormat.All, set, baseline), .. OtherChanges(set, baseline),
     ])
     {
         HasOtherChanges = tuned.ChangesMoreThanParameters(set.Name),
         LowHeadroom = set.Parameters is { CruiseControl: { Enabled: true } cruise, Pacemaker: var pacemaker }
-            && pacemaker.MinTimeout - cruise.MaxViewDuration is var room && room < ParameterRules.RoomToArrive
-                ? new TimeoutHeadroom(room.TotalSeconds, ParameterRules.RoomToArrive.TotalSeconds)
+            && pacemaker.MinTimeout - cruise.MaxViewDuration is var headroom && headroom < ParameterRules.RoomToArrive
+                ? new TimeoutHeadroom(headroom.TotalSeconds, ParameterRules.RoomToArrive.TotalSeconds)
                 : null,
         AtRangeEnd = PointOf(set.Name) is { } point ? tuned.NamesAtEnds(point) : [],
     };
 
     /// <summary>The changes in the searched inputs that are no consensus parameters.</summary>
-    private IEnumerable<ChangedParameter> OtherChanges(ParameterSet set, ParameterSet today) =>
+    private IEnumerable<ChangedParameter> OtherChanges(ParameterSet set, ParameterSet baseline) =>
         from range in tuned.Scenario.Tune!.Ranges
-        where range.Input.Setting is null && range.ValueIn(set) != range.ValueIn(today)
-        select new ChangedParameter(range.Input.Flag ?? range.Name, range.ValueIn(set), range.ValueIn(today),
+        where range.Input.Setting is null && range.ValueIn(set) != range.ValueIn(baseline)
+        select new ChangedParameter(range.Input.Flag ?? range.Name, range.ValueIn(set), range.ValueIn(baseline),
             range.NeedsRelease)
         { IsFlag = range.IsFlag };
 
     private static IEnumerable<ChangedParameter> Changes(
-        IReadOnlyList<Setting<Parameters>> settings, ParameterSet set, ParameterSet today) =>
+        IReadOnlyList<Setting<Parameters>> settings, ParameterSet set, ParameterSet baseline) =>
         from setting in settings
         let change = new ChangedParameter(setting.Field.Key, setting.TextIn(set.Parameters),
-            setting.TextIn(today.Parameters), !ParameterFormat.FlagSettings.Contains(setting))
+            setting.TextIn(baseline.Parameters), !ParameterFormat.FlagSettings.Contains(setting))
         where change.Value != change.Today
         select change;
 
@@ -162,9 +164,9 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             && scenario.Seeds.Take(TuneBudget.VariantSeeds).Contains(run.Spec.Seed))];
         FinishedRun[] broken = TrialRuns.Violated(source.Simulate(file, runs, cancel));
         Scenario[] scenarios = [.. runs.Select(run => run.Scenario).Distinct()];
-        ScenarioRuns on = ScenarioRuns.LoadWithVariants(scenarios[0], scenarios[1..],
+        ScenarioRuns loaded = ScenarioRuns.LoadWithVariants(scenarios[0], scenarios[1..],
             runs, source.Find, broken, requested: null);
-        return on.Completed.Count == 0 ? null : on;
+        return loaded.Completed.Count == 0 ? null : loaded;
     }
 
     /// <summary>
@@ -178,7 +180,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         if (steps.Length == 0) return null;
         const int Seeds = TuneBudget.StepSeeds;
         TrialRuns runs = new(tuned, source, checksInvariants, cancel)
-        { Made = (run, made) => Log.Add("step", run, made) };
+        { Made = (run, record) => Log.Add("step", run, record) };
         Trial[][] all = [.. runs.Make([.. steps.Select(step => step.Set).Prepend(set)
             .SelectMany(point => Enumerable.Range(0, Seeds).Select(seed => (point, seed)))]).Chunk(Seeds)];
         return (
@@ -186,12 +188,13 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             let trials = all[i + 1]
             let isOut = 2 * trials.Count(trial => trial.IsOut) > Seeds
                 && 2 * all[0].Count(trial => trial.IsOut) <= Seeds
-            from aim in tuned.Scenario.Criteria.Deciding.Decides.Index()
-            let margins = trials.Zip(all[0], (trial, other) => trial.Aims[aim.Index] - other.Aims[aim.Index]).Average()
+            from objective in tuned.Scenario.Criteria.Deciding.Decides.Index()
+            let margins = trials.Zip(all[0],
+                (trial, other) => trial.Objectives[objective.Index] - other.Objectives[objective.Index]).Average()
             orderby isOut descending, margins descending
-            let margin = comparison.Metrics.First(compared => compared.Metric.Name == aim.Item).Margin
+            let margin = comparison.Metrics.First(compared => compared.Metric.Name == objective.Item).Margin
             let isMeasured = trials.Concat(all[0]).All(trial => trial.IsMeasured)
-            select new ParameterStep(steps[i].Parameter, steps[i].Value, aim.Item,
+            select new ParameterStep(steps[i].Parameter, steps[i].Value, objective.Item,
                 isMeasured ? margins * (margin > 0 ? margin : 1) : null, Seeds, margins <= 1, isOut)).First();
     }
 }

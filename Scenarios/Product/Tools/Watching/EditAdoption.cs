@@ -1,6 +1,7 @@
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>Carries edits over to another version of their scenario.</summary>
+/// <summary>Carries the live page's edits over to a changed version of their scenario. The edits include the candidate,
+/// which is the set being edited, and pins, which are earlier candidates kept for comparison.</summary>
 /// <param name="notices">Receives a sentence on each edit that had to change.</param>
 internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
 {

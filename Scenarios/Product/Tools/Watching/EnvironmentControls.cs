@@ -15,16 +15,16 @@ internal sealed class EnvironmentControls(NamedSet[] sets, InputPath[] swept)
     private const int MaxSeeds = 1_000;
 
     public static LiveControl Seeds { get; } = new(SeedsId, "Seeds",
-        at => Invariant($"{SeedsFormat.Count(at.Written.Find(SeedsId))}"),
+        source => Invariant($"{SeedsFormat.Count(source.Written.Find(SeedsId))}"),
         (keys, value) => SeedChoice.WrittenOut((int)Scalars.Whole(1, MaxSeeds).Read(Yaml.Word(value)), keys))
     { Stops = _ => ["1", "2", "5", "10", "20", "40", "100", "200"] };
 
     public LiveControl Offline => CreateControl(LastingFault.Offline,
-        new("offline", "Nodes always offline", at => Invariant($"{CountOffline(at)}"), PutOffline)
+        new("offline", "Nodes always offline", source => Invariant($"{CountOffline(source)}"), PutOffline)
         {
-            Stops = at => Steps(0, CountConsensusNodes(at) / 2, 1),
-            Caveat = at => Invariant($"Of {CountConsensusNodes(at)} consensus nodes")
-                + (HasOtherOutages(at) ? ", in addition to the file's other outages." : "."),
+            Stops = source => Steps(0, CountConsensusNodes(source) / 2, 1),
+            Caveat = source => Invariant($"Of {CountConsensusNodes(source)} consensus nodes")
+                + (HasOtherOutages(source) ? ", in addition to the file's other outages." : "."),
         });
 
     public LiveControl Delay => CreateControl(LastingFault.Delay,
@@ -45,8 +45,9 @@ internal sealed class EnvironmentControls(NamedSet[] sets, InputPath[] swept)
     {
         IsEnvironment = true,
         AddsFault = true,
-        Disabled = at => WhyFixed(fault, at.Scenario),
-        Caveat = at => $"{control.Caveat(at)} {NameOverriding(set => fault.IsOverriddenBy(set, at.Written))}".Trim(),
+        Disabled = source => WhyFixed(fault, source.Scenario),
+        Caveat = source =>
+            $"{control.Caveat(source)} {NameOverriding(set => fault.IsOverriddenBy(set, source.Written))}".Trim(),
     };
 
     private string? WhyFixed(LastingFault fault, Scenario scenario)
@@ -57,22 +58,23 @@ internal sealed class EnvironmentControls(NamedSet[] sets, InputPath[] swept)
         return swept.Any(factor => factor.Entry?.Kind?.Key == fault.Kind) ? "The sweep varies this." : null;
     }
 
-    private static int CountConsensusNodes(ControlSource at) =>
-        at.Scenario.Nodes.Count(node => node.Role == Role.Consensus);
+    private static int CountConsensusNodes(ControlSource source) =>
+        source.Scenario.Nodes.Count(node => node.Role == Role.Consensus);
 
-    private static long CountOffline(ControlSource at) =>
-        LastingFault.Offline.EntryIn(at.Final) is { } entry
+    private static long CountOffline(ControlSource source) =>
+        LastingFault.Offline.EntryIn(source.Final) is { } entry
         && FaultFormat.Shape.Read(entry) is WrittenFault.AtNodes { Who: var nodes }
-            ? nodes.Count ?? CountConsensusNodes(at) * nodes.SharePerMillion!.Value / 1_000_000
+            ? nodes.Count ?? CountConsensusNodes(source) * nodes.SharePerMillion!.Value / 1_000_000
             : 0;
 
-    private static string ReadDelay(ControlSource at) =>
-        LastingFault.Delay.EntryIn(at.Final)?.Find(LastingFault.Delay.Kind) is YamlMapping link
+    private static string ReadDelay(ControlSource source) =>
+        LastingFault.Delay.EntryIn(source.Final)?.Find(LastingFault.Delay.Kind) is YamlMapping link
         && InputNumber.Of(link.Find("extra")) is { Amount: > 0 } extra ? extra.Text : "0ms";
 
-    private static bool HasOtherOutages(ControlSource at) =>
-        at.Scenario.Outages is not null || Mentions(at.Written.Find("conditions"), "crash")
-        || Entries(at.Written.Find("faults")).Count(fault => Mentions(fault, "crash")) > (CountOffline(at) > 0 ? 1 : 0);
+    private static bool HasOtherOutages(ControlSource source) =>
+        source.Scenario.Outages is not null || Mentions(source.Written.Find("conditions"), "crash")
+        || Entries(source.Written.Find("faults")).Count(fault => Mentions(fault, "crash"))
+            > (CountOffline(source) > 0 ? 1 : 0);
 
     private static YamlMapping PutOffline(YamlMapping scenario, string value)
     {

@@ -18,7 +18,7 @@ internal sealed class FileReports(
     /// <summary>Seed counts after which an interim report is written.</summary>
     private static readonly int[] Steps = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 
-    private int reported;
+    private int reportedSeeds;
 
     public IReadOnlyList<LiveScenario> Scenarios => scenarios;
 
@@ -26,13 +26,14 @@ internal sealed class FileReports(
     /// <param name="warn">Receives a warning for the live page, or null.</param>
     public void Write(Action<string?> warn, CancellationToken cancel)
     {
-        int all = scenarios.Max(scenario => scenario.Seeds);
+        int totalSeeds = scenarios.Max(scenario => scenario.Seeds);
         try
         {
             // A single scenario needs no interim reports, as the live page already shows its interim results.
-            foreach (int seeds in Steps.Where(step => step < all && scenarios.Count > 1).Append(all))
+            foreach (int seeds in Steps.Where(step => step < totalSeeds && scenarios.Count > 1).Append(totalSeeds))
             {
-                if (seeds > reported && (cancel.IsCancellationRequested || !Write(seeds, all, warn, cancel))) return;
+                if (seeds > reportedSeeds
+                    && (cancel.IsCancellationRequested || !Write(seeds, totalSeeds, warn, cancel))) return;
             }
         }
         catch (ScenarioException wrong)
@@ -44,10 +45,10 @@ internal sealed class FileReports(
     }
 
     /// <summary>Writes the report for the first seeds; false if interrupted.</summary>
-    private bool Write(int seeds, int all, Action<string?> warn, CancellationToken cancel)
+    private bool Write(int seeds, int totalSeeds, Action<string?> warn, CancellationToken cancel)
     {
-        using StringWriter said = new();
-        using StringWriter wrong = new();
+        using StringWriter printed = new();
+        using StringWriter errors = new();
         List<ScenarioResult> results = [];
         RunOptions runOptions = options with
         {
@@ -60,10 +61,10 @@ internal sealed class FileReports(
                 options.OnResult?.Invoke(result);
             },
         };
-        RunCommand command = new(runOptions, said, wrong, null)
+        RunCommand command = new(runOptions, printed, errors, null)
         {
             Progressed = progress => server.SetStatus(
-                FormattableString.Invariant($"{progress} for {seeds} of {all} seeds"), isWrong: false),
+                FormattableString.Invariant($"{progress} for {seeds} of {totalSeeds} seeds"), isWrong: false),
         };
         int code = command.Run(cancel);
         if (code == ExitCode.Interrupted)
@@ -72,19 +73,20 @@ internal sealed class FileReports(
             return false;
         }
 
-        reported = seeds;
-        if (seeds == all)
+        reportedSeeds = seeds;
+        if (seeds == totalSeeds)
         {
-            output.Write(said.ToString());
-            error.Write(wrong.ToString());
+            output.Write(printed.ToString());
+            error.Write(errors.ToString());
         }
 
         if (command.PageFile is { } page) server.Show(page);
-        string told = wrong.ToString().TrimEnd();
-        server.SetStatus(told.Length > 0 ? told : FormattableString.Invariant($"{seeds} of {all} seeds"),
+        string errorText = errors.ToString().TrimEnd();
+        server.SetStatus(
+            errorText.Length > 0 ? errorText : FormattableString.Invariant($"{seeds} of {totalSeeds} seeds"),
             isWrong: code != ExitCode.Ok);
         string[] failing = [.. results.Where(result => result.Problems.Count > 0).Select(result => result.Scenario)];
-        warn(code > ExitCode.ExpectationMissed ? told
+        warn(code > ExitCode.ExpectationMissed ? errorText
             : scenarios.Count > 1 && failing.Length > 0
                 ? $"Halts or failed checks in the file: {string.Join(", ", failing)}."
             : null);

@@ -8,7 +8,8 @@ using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>A scenario's controls: the usual ones, and one for every input that its file contains.</summary>
+/// <summary>A scenario's controls: the usual ones, and one for every input that its file contains. A control is a
+/// slider or field on the live page, and its stops are the slider's positions.</summary>
 /// <param name="addsSets">Whether edits add a set; otherwise those of a study change the scenario.</param>
 internal sealed class InputControls(YamlMapping written, Scenario scenario, NamedSet[] sets, bool addsSets)
 {
@@ -42,16 +43,19 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         .Concat([Default.Offline, Default.Delay]).Concat(
         from input in Inputs
         where IsOffered(input) && !IsCovered(input.Entry)
-        orderby !sets.Any(set => IsIn(input, set.Keys)), !IsIn(input, layers[^1])
-        select input.Field == CanaryFormat.Key ? Canaries(input)
-            : isStudy && input.Root == ModelFormat.Epoch ? Target(input)
-            : input.IsEnvironment ? OfAllSets(input)
-            : OfSet(input)).Concat(
+        orderby !sets.Any(set => IsWrittenIn(input, set.Keys)), !IsWrittenIn(input, ScenarioLayer)
+        select input.Field == CanaryFormat.Key ? CreateCanaryControl(input)
+            : isStudy && input.Root == ModelFormat.Epoch ? CreateTargetControl(input)
+            : input.IsEnvironment ? CreateSharedControl(input)
+            : CreateSetControl(input)).Concat(
         from condition in conditions.Index()
         from input in Inputs
-        where IsIn(input, WithEntries(condition.Item))
-        select OfCondition(input, condition.Index)).Concat(isStudy ? [Strategies()] : [])
+        where IsWrittenIn(input, WithEntries(condition.Item))
+        select CreateConditionControl(input, condition.Index)).Concat(isStudy ? [CreateStrategyControl()] : [])
         .Append(EnvironmentControls.Seeds).DistinctBy(control => control.Id);
+
+    /// <summary>The scenario's own keys, which follow those of its sets in <c>layers</c>.</summary>
+    private YamlMapping ScenarioLayer => layers[^1];
 
     private EnvironmentControls Default => field ??= new(sets, swept);
 
@@ -76,8 +80,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
     private bool IsOffered(InputPath input)
     {
-        if (layers.Any(layer => IsIn(input, layer))) return true;
-        if (input == Load) return IsIn(input, scenario.Inherited) && scenario.Nodes.Any(IsAccess);
+        if (layers.Any(layer => IsWrittenIn(input, layer))) return true;
+        if (input == Load) return IsWrittenIn(input, scenario.Inherited) && scenario.Nodes.Any(IsAccess);
         return isStudy && input.BelongsToStudy && CanVary(input) && !input.Field.IsOnlyIfWritten
             && (hasOrderings ? input.Field.Default : input.Field.Stops) is not null;
 
@@ -95,27 +99,27 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
             ? control with { Read = _ => "swept", Disabled = _ => "The sweep varies this." }
             : control;
 
-    /// <summary>A control of the environment. It changes every set, and adds no rival.</summary>
-    private LiveControl OfAllSets(InputPath input)
+    /// <summary>A control of the environment. It changes every set, and adds no set to compare.</summary>
+    private LiveControl CreateSharedControl(InputPath input)
     {
-        NamedSet? writer = Array.Find(sets, set => IsIn(input, set.Keys));
+        NamedSet? writer = Array.Find(sets, set => IsWrittenIn(input, set.Keys));
         // A part of a set's section, such as a distribution, may mean nothing to the other sets.
-        bool isOwn = input.Entry is null && writer is not null && !IsIn(input, layers[^1])
-            && !Fits(input, layers[^1], Text(input, input.WrittenIn(writer.Keys)));
-        YamlMapping[] writers = layers.Any(layer => IsIn(input, layer)) ? layers : [scenario.Inherited];
+        bool isOfOneSet = input.Entry is null && writer is not null && !IsWrittenIn(input, ScenarioLayer)
+            && !IsValidWith(input, ScenarioLayer, Text(input, input.WrittenIn(writer.Keys)));
+        YamlMapping[] writers = layers.Any(layer => IsWrittenIn(input, layer)) ? layers : [scenario.Inherited];
         return UnlessSwept(CreateControl(input, writers, Shared) with
         {
             IsEnvironment = true,
             Anchor = AnchorOf(input, written),
             Write = (keys, value) => EnvironmentEdit.Put(keys, input, NodeOf(value)),
-            Disabled = _ => isOwn ? $"Only set '{writer!.Name}' has this; change it in the file." : null,
+            Disabled = _ => isOfOneSet ? $"Only set '{writer!.Name}' has this; change it in the file." : null,
             Caveat = _ => Default.NameOverriding(set => input.WrittenIn(set) is not null),
         });
 
-        YamlMapping Shared(ControlSource at) => input.Entry is not { } entry
-            ? Effective(at.Scenario, at.Written, new SectionReader(at.Written).Only([input.Root]))
-            : Entries(at.Written.Find("sets")).OfType<YamlMapping>().Prepend(at.Written)
-                .FirstOrDefault(layer => entry.EntryIn(layer) is not null, at.Written);
+        YamlMapping Shared(ControlSource source) => input.Entry is not { } entry
+            ? Effective(source.Scenario, source.Written, new SectionReader(source.Written).Only([input.Root]))
+            : Entries(source.Written.Find("sets")).OfType<YamlMapping>().Prepend(source.Written)
+                .FirstOrDefault(layer => entry.EntryIn(layer) is not null, source.Written);
     }
 
     /// <summary>Identifies a key of a list's entry by the entry's text, as an edit may give it another number.
@@ -125,7 +129,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         : input.Names[0];
 
     /// <summary>Whether a layer writes an input that can vary here, and not only the keys inside it.</summary>
-    private bool IsIn(InputPath input, YamlMapping layer) => input.WrittenIn(layer) is { SaysNothing: false } node
+    private bool IsWrittenIn(InputPath input, YamlMapping layer) =>
+        input.WrittenIn(layer) is { SaysNothing: false } node
         && (input is { IsExternal: false, IsScripted: false } || InputNumber.Of(node) is not null)
         && CanVary(input) && !Regex.IsMatch(input.Path, @"canary\.(count|share)")
         && !input.Parts.Any(part => part.WrittenIn(layer) is not null);
@@ -135,15 +140,15 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
             && input.Field.OnlyInSets is null;
 
     /// <summary>A study's target view time, which its sets share.</summary>
-    private LiveControl Target(InputPath input)
+    private LiveControl CreateTargetControl(InputPath input)
     {
         string[] stops = [.. StopsOf(input.Field).Where(stop => stop is [.., '0' or '5', '0', 'm', 's']
-            && sets.All(set => Holds(Effective(scenario, written, set.Keys), GoDuration.Parse(stop))))];
-        return CreateControl(input, layers, at => at.Written) with { Stops = _ => stops };
+            && sets.All(set => CanHoldTarget(Effective(scenario, written, set.Keys), GoDuration.Parse(stop))))];
+        return CreateControl(input, layers, source => source.Written) with { Stops = _ => stops };
     }
 
     /// <summary>Whether a set's cruise control can hold a target view time, as a study requires.</summary>
-    private static bool Holds(YamlMapping set, SimDuration target)
+    private static bool CanHoldTarget(YamlMapping set, SimDuration target)
     {
         try
         {
@@ -157,7 +162,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         }
     }
 
-    private LiveControl OfSet(InputPath input)
+    private LiveControl CreateSetControl(InputPath input)
     {
         string parameters = ModelFormat.Parameters.Key;
         LiveControl control = CreateControl(input, layers, ForDisplay);
@@ -170,19 +175,21 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
                         .With("flags", Flags.Remaining(keys.Find(parameters)))),
             Disabled = _ =>
                 isStudy && input.Field == ParameterFormat.Enabled ? "A study's schedule needs cruise control." : null,
-            Caveat = at => control.Read(at) is Field.None && !control.Stops(at).Any(stop => stop is Field.None)
+            Caveat = source =>
+                control.Read(source) is Field.None && !control.Stops(source).Any(stop => stop is Field.None)
                 && input.Path.Split('.') is [.., var section, _] ? $"A value turns '{section}' on." : null,
         });
     }
 
     /// <summary>A control that edits a condition. In a set, the same key would cancel the condition.</summary>
-    private LiveControl OfCondition(InputPath input, int index)
+    private LiveControl CreateConditionControl(InputPath input, int index)
     {
         YamlMapping Keys(YamlMapping all) => Overrides.AsSet((YamlMapping)all.Find(Conditions)!.Each[index]);
         // A condition has faults of its own, and may also change the scenario's by their paths.
-        EntryKey? key = IsIn(input, conditions[index]) ? null : input.Entry;
+        EntryKey? key = IsWrittenIn(input, conditions[index]) ? null : input.Entry;
         LiveControl control = CreateControl(input, [WithEntries(conditions[index])],
-            at => key is null ? Effective(at.Scenario, at.Written, Keys(at.Written)) : Keys(at.Written));
+            source =>
+                key is null ? Effective(source.Scenario, source.Written, Keys(source.Written)) : Keys(source.Written));
         string name = scenario.Conditions[index];
         return control with
         {
@@ -201,18 +208,18 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private LiveControl CreateControl(InputPath input, YamlMapping[] writers,
         Func<ControlSource, YamlMapping> effective)
     {
-        string[] values = [.. writers.Where(mapping => IsIn(input, mapping))
+        string[] values = [.. writers.Where(mapping => IsWrittenIn(input, mapping))
             .Select(mapping => Text(input, input.WrittenIn(mapping)))];
-        string[] stops = hasOrderings ? Words(input)
+        string[] stops = hasOrderings ? AllowedWords(input)
             : input is { BelongsToStudy: true, Field.Stops: not null } ? [.. StopsOf(input.Field)
-                .Union(Words(input).Intersect(values))]
-            : [.. Around(input, values)
-                .Where(stop => Fits(input, writers.First(mapping => IsIn(input, mapping)), stop))];
+                .Union(AllowedWords(input).Intersect(values))]
+            : [.. DeriveStops(input, values)
+                .Where(stop => IsValidWith(input, writers.First(mapping => IsWrittenIn(input, mapping)), stop))];
         // A set cannot unset what the scenario writes.
         if (input.Entry is not { IsHappening: true } && input.ValueIn(Effective(scenario, written)) is null)
             stops = [Automatic, .. stops];
         return new LiveControl(input.Names[0], input.Label,
-            at => Text(input, input.ValueIn(effective(at))),
+            source => Text(input, input.ValueIn(effective(source))),
             (keys, value) => input.Put(keys, NodeOf(value)))
         {
             IsSwitch = stops is ["false", "true"],
@@ -224,51 +231,51 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private static YamlScalar? NodeOf(string value) => value is Automatic ? null : Yaml.Word(value.Trim('[', ']'));
 
     /// <summary>Stops for an input without declared ones: its words, or multiples of the file's values.</summary>
-    private IEnumerable<string> Around(InputPath input, string[] values)
+    private IEnumerable<string> DeriveStops(InputPath input, string[] values)
     {
         if (NodesFormat.Roles.FirstOrDefault(entry => Suggestions.IsSame(entry.Name, input.Field.Key)) is (not null,
             var role))
             return Steps(0, scenario.Nodes.Count(node => node.Role == role) - 1, 1);
         IEnumerable<string> multiples =
             from value in values.Append(input.Field.Default ?? "")
-            from factor in IsBound(value) ? [1] : Factors
+            from factor in IsUnscalable(value) ? [1] : Factors
             select Text(input, Yaml.Word(factor == 1 ? value : Regex.Replace(value, "[0-9]{1,9}([.][0-9]+)?",
                 number => FormattableString.Invariant($"{NumberOf(number.Value) * factor:0.####}"))));
-        return Words(input).Union(multiples).OrderBy(stop => NumberOf(stop.TrimEnd('x')));
+        return AllowedWords(input).Union(multiples).OrderBy(stop => NumberOf(stop.TrimEnd('x')));
 
         // Names and counts must fit the network or the epoch, which no control can change.
-        bool IsBound(string value) => value is not [>= '0' and <= '9', ..]
+        bool IsUnscalable(string value) => value is not [>= '0' and <= '9', ..]
             || ((input.Field is Field<long> || input.Entry is { IsSize: true } or { IsFault: false })
                 && !input.IsRule && value.All(char.IsAsciiDigit));
     }
 
     /// <summary>Whether the input's whole section is valid with a value.</summary>
-    private bool Fits(InputPath input, YamlMapping layer, string value) => value.Length > 0
+    private bool IsValidWith(InputPath input, YamlMapping layer, string value) => value.Length > 0
         && input.Put(Effective(scenario, written, layer), Yaml.Word(value)) is var keys
-        && (!isStudy || !input.Field.IsCruiseControl || Holds(keys, scenario.Sets[0].Epoch.TargetView))
+        && (!isStudy || !input.Field.IsCruiseControl || CanHoldTarget(keys, scenario.Sets[0].Epoch.TargetView))
         && keys.Find(input.Root.Key) is { } section
         && !(input.Root.Shape is UnreadShape { Inner: [var shape] } ? shape : input.Root.Shape)
             .Mistakes(section, isComplete: true).Any();
 
     /// <summary>The canaries. A number goes under <c>count</c> or <c>share</c>, to keep the file's soak time.</summary>
-    private LiveControl Canaries(InputPath input) => OfSet(input) with
+    private LiveControl CreateCanaryControl(InputPath input) => CreateSetControl(input) with
     {
-        Read = at => StudyOf(ForDisplay(at)).Rollout.Canary is not { } canary
+        Read = source => StudyOf(ForDisplay(source)).Rollout.Canary is not { } canary
             ? Field.None
             : canary.Share > 0 ? Scalars.Percent.TextOf(canary.Share) : FormattableString.Invariant($"{canary.Count}"),
         Write = (keys, value) => input.Put(keys, NumberOf(value) is null ? Yaml.Word(value)
             : Yaml.Mapping((value.All(char.IsAsciiDigit) ? "count" : "share", value),
                 ("soak", (input.WrittenIn(keys) as YamlMapping)?.Find("soak")))),
-        Stops = at => StudyOf(ForDisplay(at)).Rollout.Canary is { Share: > 0 }
+        Stops = source => StudyOf(ForDisplay(source)).Rollout.Canary is { Share: > 0 }
             ? [Field.None, .. Steps(5, 50, 5, "%")]
             : StopsOf(input.Field),
     };
 
-    private LiveControl Strategies()
+    private LiveControl CreateStrategyControl()
     {
         InputPath input = InputList.FindByName("strategies")!;
         return new LiveControl(input.Names[0], "Strategies",
-            at => string.Join(", ", StudyOf(at.Written).Strategies.Select(setup => setup.Name)),
+            source => string.Join(", ", StudyOf(source.Written).Strategies.Select(setup => setup.Name)),
             (keys, value) => input.Put(keys, Yaml.List(value.Trim('[', ']')
                 .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))))
         {
@@ -276,7 +283,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
             Choices =
             [
                 .. StrategySetup.All.Where(setup => !hasOrderings || setup != StrategySetup.Spork)
-                    .Select(setup => setup.Name).Where(name => Fits(input, layers[^1], name)),
+                    .Select(setup => setup.Name).Where(name => IsValidWith(input, ScenarioLayer, name)),
             ],
             Caveat = _ => sets.Any(set => input.WrittenIn(set.Keys) is not null)
                 ? "A set that lists its own strategies keeps them."
@@ -285,8 +292,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     }
 
     /// <summary>The values of the set that the controls show. Cached, as each update of the page reads all.</summary>
-    private YamlMapping ForDisplay(ControlSource at) =>
-        shown.GetValue(at, _ => Effective(at.Scenario, at.Written, at.Own.Keys));
+    private YamlMapping ForDisplay(ControlSource source) =>
+        shown.GetValue(source, _ => Effective(source.Scenario, source.Written, source.Own.Keys));
 
     private static YamlMapping Effective(Scenario now, YamlMapping keys, params YamlMapping[] top) =>
         Overrides.Merged([now.Inherited.With(Study, keys.Find(Study)), .. top]) is var all && all.Find(Study) is null
@@ -295,9 +302,10 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
     private static WrittenStudy StudyOf(YamlMapping keys) => StudyFormat.Key.Read(keys.Find(Study)!);
 
-    private static string[] Words(InputPath input) => Words(input.Field.Shape.Schema(isPartial: true));
+    private static string[] AllowedWords(InputPath input) => AllowedWords(input.Field.Shape.Schema(isPartial: true));
 
-    private static string[] Words(JsonNode? schema) => schema!["anyOf"] is JsonArray any ? [.. any.SelectMany(Words)]
+    private static string[] AllowedWords(JsonNode? schema) =>
+        schema!["anyOf"] is JsonArray any ? [.. any.SelectMany(AllowedWords)]
         : schema["enum"] is JsonArray words ? [.. words.Select(word => word!.ToString())]
         : schema["type"]?.ToString() is "boolean" ? ["false", "true"]
         : schema["const"]?.ToString() is { } only and not "0" ? [only] : [];
@@ -307,7 +315,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     {
         null => Automatic,
         not YamlScalar => input.Field.OnWord ?? FlowText.Inner(value).Trim('[', ']'),
-        _ when Words(input) is ["false", "true", ..] && Scalars.Truth.Takes(value) =>
+        _ when AllowedWords(input) is ["false", "true", ..] && Scalars.Truth.Takes(value) =>
             Scalars.Truth.TextOf(Scalars.Truth.Read(value)),
         _ when input.Field is Field<long> share && share.Shape.Takes(Yaml.Word("1%")) && share.Shape.Takes(value) =>
             Scalars.Percent.TextOf(share.Read(value)),

@@ -65,11 +65,11 @@ internal sealed record LiveControl(
     public IReadOnlyList<string> StopsFrom(ControlSource start)
     {
         List<string> stops = [.. Stops(start)];
-        string own = Read(start);
-        if (stops.Count == 0 || own.Split("..").Average(NumberOf) is not { } value
-            || (NumberOf(own) is not null && stops.Exists(stop => NumberOf(stop) == value))) return stops;
+        string initial = Read(start);
+        if (stops.Count == 0 || initial.Split("..").Average(NumberOf) is not { } value
+            || (NumberOf(initial) is not null && stops.Exists(stop => NumberOf(stop) == value))) return stops;
         int above = stops.FindIndex(stop => NumberOf(stop) > value);
-        stops.Insert(above >= 0 ? above : stops.FindLastIndex(stop => NumberOf(stop) is not null) + 1, own);
+        stops.Insert(above >= 0 ? above : stops.FindLastIndex(stop => NumberOf(stop) is not null) + 1, initial);
         return stops;
     }
 

@@ -123,15 +123,15 @@ internal sealed class LiveScenario
             Draft(edits);
             return null;
         }
-        catch (ScenarioException wrong)
+        catch (ScenarioException error)
         {
-            return ErrorOf(wrong);
+            return ErrorOf(error);
         }
     }
 
     /// <summary>The message without line numbers, which refer to the generated YAML.</summary>
-    public static string ErrorOf(ScenarioException wrong) => wrong.At is null ? wrong.Message
-        : Regex.Replace(wrong.Problem, @"the crash in line \d+;.*",
+    public static string ErrorOf(ScenarioException error) => error.At is null ? error.Message
+        : Regex.Replace(error.Problem, @"the crash in line \d+;.*",
             "another crash in the file; add the offline nodes there, with 'except'");
 
     /// <summary>Applies edits to the scenario, with the seeds of the last confirmation of the same inputs.</summary>
@@ -154,19 +154,19 @@ internal sealed class LiveScenario
         if (edits is { Values: [], ValidPins: [] } && seeds is null && scenario.Tune is null)
         {
             ControlSource start = SourceOf(StartOf(edits));
-            string[] needs = NeedsOf(file);
-            return new LiveDraft(file.Files.Root.Text + Comment(needs), file, plan, start, start)
+            string[] includes = ListIncludes(file);
+            return new LiveDraft(file.Files.Root.Text + Comment(includes), file, plan, start, start)
             {
                 IsOriginal = true,
                 Notes = scenario.CommaNotes,
-                Needs = needs,
+                Needs = includes,
             };
         }
 
         ControlSource ofFile = SourceOf(StartOf(edits));
         if (edits.Values.Select(value => value.Control.ChangesCandidate ? null : value.Control.Disabled(ofFile))
             .FirstOrDefault(why => why is not null) is { } refusal) throw new ScenarioException(refusal);
-        LiveDraft draft = Edited(edits, seeds);
+        LiveDraft draft = BuildDraft(edits, seeds);
         foreach (LiveControl control in edits.Values.Select(value => value.Control))
         {
             if (control.Disabled(draft.Start) is { } why) throw new ScenarioException(why);
@@ -190,47 +190,48 @@ internal sealed class LiveScenario
     private ControlSource SourceOf(NamedSet set) =>
         new(written, scenario, Find(scenario, set.Name) ?? scenario.Sets[0], set);
 
-    private LiveDraft Edited(LiveEdits edits, string? seeds)
+    private LiveDraft BuildDraft(LiveEdits edits, string? seeds)
     {
         NamedSet from = StartOf(edits);
-        ILookup<bool, ControlValue> ofSet =
+        ILookup<bool, ControlValue> isOfSet =
             edits.Values.ToLookup(value => value.Control.ChangesCandidate && (AddsSets || !IsStudy));
-        NamedSet? changed = !ofSet[true].Any() ? null
-            : new NamedSet(AddsSets ? FreeName("candidate", edits) : from.Name, Applied(from.Keys, ofSet[true]));
-        YamlMapping shown = written.With(TuneFormat.Tune.Key, null);
-        if (AddsSets) shown = Added(shown, changed is null ? edits.ValidPins : [.. edits.ValidPins, changed]);
-        else if (changed is not null) shown = shown.With(SweepFormat.Sweep.Key, null).With(Sets, WrittenOut([changed]));
+        NamedSet? changed = !isOfSet[true].Any() ? null
+            : new NamedSet(AddsSets ? FreeName("candidate", edits) : from.Name, ApplyValues(from.Keys, isOfSet[true]));
+        YamlMapping edited = written.With(TuneFormat.Tune.Key, null);
+        if (AddsSets) edited = AppendSets(edited, changed is null ? edits.ValidPins : [.. edits.ValidPins, changed]);
+        else if (changed is not null)
+            edited = edited.With(SweepFormat.Sweep.Key, null).With(Sets, WrittenOut([changed]));
         // The environment follows the sets, so that it reaches all. Faults are added and removed last and in a fixed
         // order, so that the other controls find theirs where the file has them.
-        shown = Applied(shown, ofSet[false].Where(value => !value.Control.AddsFault));
-        YamlMapping keys = Applied(shown,
-            Controls.Where(control => control.AddsFault).Join(ofSet[false], control => control, value => value.Control,
-                (_, value) => value));
+        edited = ApplyValues(edited, isOfSet[false].Where(value => !value.Control.AddsFault));
+        YamlMapping keys = ApplyValues(edited,
+            Controls.Where(control => control.AddsFault)
+                .Join(isOfSet[false], control => control, value => value.Control, (_, value) => value));
         if (QuestionAfter(edits, from) is { } question) keys = keys.With("question", Yaml.Quoted(question));
         if (seeds is not null) keys = keys.With("seeds", seeds);
 
         string text = BlockText.Format(Yaml.Mapping(("format", scenario.Format), ("scenarios", Yaml.List(keys))));
         // Reuse the included files that were read with the user's file.
-        var read = ScenarioFile.Of(
+        var parsed = ScenarioFile.Of(
             SourceFiles.Unpack(new PackedFiles(FileName, Encoding.UTF8.GetBytes(text), file.Files.Pack().Included)),
             others: file.Others);
-        Scenario now = read.Scenarios.First(candidate => candidate.Name == Name);
-        IReadOnlyList<PlannedRun> runs = RunsOf(now, Plan.Of(read, plan[0].ChecksInvariants));
-        ParameterSet start = Find(scenario, from.Name) ?? Find(now, from.Name)!;
-        HashSet<string> known =
-            [.. PlanNotes.Describe(plan.Where(run => run.Scenario == scenario)).Select(WithoutPlaces)];
-        string[] needs = NeedsOf(read);
-        ParameterSet subject = changed is null ? Find(now, from.Name) ?? start : Find(now, changed.Name)!;
-        return new LiveDraft(text + Comment(needs), read, runs, new ControlSource(written, scenario, start, from),
-            new ControlSource(shown, now, subject, changed ?? from) { Final = keys })
+        Scenario current = parsed.Scenarios.First(candidate => candidate.Name == Name);
+        IReadOnlyList<PlannedRun> runs = RunsOf(current, Plan.Of(parsed, plan[0].ChecksInvariants));
+        ParameterSet start = Find(scenario, from.Name) ?? Find(current, from.Name)!;
+        HashSet<string> fileNotes =
+            [.. PlanNotes.Describe(plan.Where(run => run.Scenario == scenario)).Select(WithoutPositions)];
+        string[] includes = ListIncludes(parsed);
+        ParameterSet subject = changed is null ? Find(current, from.Name) ?? start : Find(current, changed.Name)!;
+        return new LiveDraft(text + Comment(includes), parsed, runs, new ControlSource(written, scenario, start, from),
+            new ControlSource(edited, current, subject, changed ?? from) { Final = keys })
         {
             Candidate = AddsSets ? changed : null,
-            Needs = needs,
+            Needs = includes,
             Notes =
             [
-                .. MovesBaseline(edits, now) ? [BaselineMoved] : (string[])[], .. scenario.CommaNotes,
-                .. PlanNotes.Describe(runs.Where(run => run.Scenario == now))
-                    .Where(note => !known.Contains(WithoutPlaces(note))),
+                .. MovesBaseline(edits, current) ? [BaselineMoved] : (string[])[], .. scenario.CommaNotes,
+                .. PlanNotes.Describe(runs.Where(run => run.Scenario == current))
+                    .Where(note => !fileNotes.Contains(WithoutPositions(note))),
             ],
         };
     }
@@ -253,32 +254,33 @@ internal sealed class LiveScenario
     /// <summary>
     /// Whether the edits also change the inputs of an upgrade study's baseline runs, apart from the seeds.
     /// </summary>
-    private bool MovesBaseline(LiveEdits edits, Scenario now)
+    private bool MovesBaseline(LiveEdits edits, Scenario current)
     {
         // The environment is meant to move the baseline.
         if (!IsStudy || !AddsSets || edits.Values.Any(value => value.Control.IsEnvironment)) return false;
-        int kept = now.Arms.ToList().FindIndex(arm => scenario.Arms.Any(studyArm => studyArm.Strategy == arm.Strategy));
-        return kept >= 0 && !Has(Plan.BySeed(now, now.Sets[kept], plan[0].ChecksInvariants)(scenario.Seeds[0]));
+        int kept = current.Arms.ToList()
+            .FindIndex(arm => scenario.Arms.Any(studyArm => studyArm.Strategy == arm.Strategy));
+        return kept >= 0 && !Has(Plan.BySeed(current, current.Sets[kept], plan[0].ChecksInvariants)(scenario.Seeds[0]));
     }
 
     /// <summary>Appends sets to the scenario. The baseline stays first.</summary>
-    private YamlMapping Added(YamlMapping keys, IReadOnlyList<NamedSet> more)
+    private YamlMapping AppendSets(YamlMapping keys, IReadOnlyList<NamedSet> added)
     {
-        if (more.Count == 0) return keys;
+        if (added.Count == 0) return keys;
         if (AxisOfSets is { } axis)
         {
             YamlNode? levels = ((YamlMapping)((YamlMapping)keys.Find("map")!).Find(axis)!).Find(Sets);
             keys = keys.Put(
-                Yaml.List([.. LiveControl.Entries(levels), .. more.Select(set => Yaml.Word(set.Name))]),
+                Yaml.List([.. LiveControl.Entries(levels), .. added.Select(set => Yaml.Word(set.Name))]),
                 "map", axis, Sets);
         }
 
         if (LiveControl.Entries(keys.Find(Sets)) is { Count: > 0 } listed)
-            return keys.With(Sets, Yaml.List([.. listed, .. more.Select(set => set.Written)]));
+            return keys.With(Sets, Yaml.List([.. listed, .. added.Select(set => set.Written)]));
         // Unless they are crossed, sets from `sweep` come after those under `sets`. So list the swept sets under
         // `sets`, to keep them ahead of the added ones.
         return (IsCrossed ? keys.Reworded(InFirstSet) : keys.With(SweepFormat.Sweep.Key, null))
-            .With(Sets, WrittenOut([.. sets, .. more]));
+            .With(Sets, WrittenOut([.. sets, .. added]));
     }
 
     /// <summary>
@@ -303,7 +305,7 @@ internal sealed class LiveScenario
         (Scalars.SetName.Takes(Yaml.Word(set.Name)) ? set
             : set with { Name = FormattableString.Invariant($"swept-{i + 1}") }).Written)]);
 
-    private static YamlMapping Applied(YamlMapping keys, IEnumerable<ControlValue> values) =>
+    private static YamlMapping ApplyValues(YamlMapping keys, IEnumerable<ControlValue> values) =>
         values.Aggregate(keys, (before, value) => value.Control.Write(before, value.Text));
 
     /// <summary>
@@ -336,14 +338,14 @@ internal sealed class LiveScenario
         return [.. runs, .. ScenarioVariants.FindAll(runs, all)];
     }
 
-    private static string[] NeedsOf(ScenarioFile file) =>
+    private static string[] ListIncludes(ScenarioFile file) =>
         [.. file.Files.Pack().Included.Keys.Order(StringComparer.Ordinal)];
 
-    private static string Comment(string[] needs) => needs.Length == 0 ? ""
-        : $"\n# Needs these files, relative to this one: {ScenarioException.OneLine(string.Join(", ", needs))}\n";
+    private static string Comment(string[] includes) => includes.Length == 0 ? ""
+        : $"\n# Needs these files, relative to this one: {ScenarioException.OneLine(string.Join(", ", includes))}\n";
 
     /// <summary>Strips line numbers and the grid cell name from a note, since edits change both.</summary>
-    private string WithoutPlaces(string note) =>
+    private string WithoutPositions(string note) =>
         Regex.Replace(scenario.Grid is null && !IsStudy ? note : Regex.Replace(note, @"^\S+: | \(also .*\)\z", ""),
             @"line \d+|\S+:\d+:\d+", "");
 }

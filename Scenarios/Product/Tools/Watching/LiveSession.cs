@@ -30,12 +30,12 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     public LiveState State => state;
 
     /// <summary>Waits for a state that meets a condition.</summary>
-    public async Task<LiveState> Until(Func<LiveState, bool> isSo, CancellationToken cancel)
+    public async Task<LiveState> Until(Func<LiveState, bool> predicate, CancellationToken cancel)
     {
         while (true)
         {
             (LiveState now, Task next) = Latest();
-            if (isSo(now)) return now;
+            if (predicate(now)) return now;
             await next.WaitAsync(cancel).ConfigureAwait(false);
         }
     }
@@ -57,7 +57,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
             renaming = new ScenarioRenaming(file);
             List<string> notices = [.. before.Notices];
             string? shown = renaming.Follow(editsByScenario, before.Scenario?.Name, notices, missing);
-            return Showing(before with { Scenarios = all, FileError = null, Notices = notices }, shown);
+            return WithScenario(before with { Scenarios = all, FileError = null, Notices = notices }, shown);
         }
         catch (ScenarioException wrong)
         {
@@ -66,7 +66,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     });
 
     /// <summary>Switches scenario. Each scenario keeps its edits.</summary>
-    public void Select(string scenario) => Change(before => Showing(before with { Notices = [] }, scenario),
+    public void Select(string scenario) => Change(before => WithScenario(before with { Notices = [] }, scenario),
         now => now.Scenarios.Any(liveScenario => liveScenario.Name == scenario) ? null : "there is no such scenario");
 
     /// <summary>Sets an input control on the page; an empty value resets it.</summary>
@@ -101,7 +101,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     {
         LiveEdits rest = before.Edits with { Discarded = [.. before.Edits.Discarded.SkipLast(1)] };
         editsByScenario[before.Scenario!.Name] = rest.Restoring(before.Edits.Discarded[^1].Edits);
-        return Showing(before with { Notices = [] }, before.Scenario.Name);
+        return WithScenario(before with { Notices = [] }, before.Scenario.Name);
     }, now => now.Edits.Discarded is [] ? "there is nothing to undo" : null);
 
     /// <summary>Continues a saved session. Its file stays as it is, as another process may still be writing it.
@@ -110,10 +110,10 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     {
         SavedSession saved = before.Offers.First(offer => offer.Name == name);
         List<string> notices = [];
-        string? shown = renaming!.Follow(saved.Edits, saved.ForDisplay, notices);
+        string? shown = renaming!.Follow(saved.Edits, saved.ShownScenario, notices);
         foreach ((string scenario, LiveEdits edits) in saved.Edits.Where(pair => pair.Value.HasWork))
             editsByScenario[scenario] = editsByScenario.GetValueOrDefault(scenario, new()).Restoring(edits);
-        return Showing(before with { Offers = [], Notices = notices }, shown);
+        return WithScenario(before with { Offers = [], Notices = notices }, shown);
     }, now => now.Scenario is null ? NotLoaded
         : now.Offers.Any(offer => offer.Name == name) ? null : "there is no such session");
 
@@ -157,8 +157,8 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
 
     private static LiveState Start(SessionFiles? files)
     {
-        List<string> damages = [];
-        return new LiveState { Offers = files?.Find(damages) ?? [], Notices = damages };
+        List<string> problems = [];
+        return new LiveState { Offers = files?.Find(problems) ?? [], Notices = problems };
     }
 
     private (LiveState State, Task Next) Latest()
@@ -167,7 +167,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     }
 
     private void Edit(Func<LiveState, LiveEdits> edit, Func<LiveState, string?> refusal) =>
-        Change(before => Drafted(before with { Edits = edit(before), Notices = [] }),
+        Change(before => WithDraft(before with { Edits = edit(before), Notices = [] }),
             now => now.Scenario is null ? NotLoaded : refusal(now));
 
     /// <summary>Applies a change and cancels the outdated work.</summary>
@@ -187,7 +187,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
             LiveState after = before with { Error = new ControlError(null, "internal error; see the terminal") };
             try
             {
-                after = Saved(change(before));
+                after = Save(change(before));
             }
             finally
             {
@@ -213,7 +213,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     }
 
     /// <summary>Saves a state before the page learns of it, so that no acknowledged change can be lost.</summary>
-    private LiveState Saved(LiveState next)
+    private LiveState Save(LiveState next)
     {
         if (files is null || next.Draft is null) return next;
         try
@@ -227,15 +227,15 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
         }
     }
 
-    private LiveState Showing(LiveState before, string? name)
+    private LiveState WithScenario(LiveState before, string? name)
     {
         LiveScenario scenario = before.Scenarios.FirstOrDefault(other => other.Name == name, before.Scenarios[0]);
         List<string> notices = [.. before.Notices];
         LiveEdits edits = new EditAdoption(scenario, notices).Adopt(editsByScenario[scenario.Name]);
-        return Drafted(before with { Scenario = scenario, Edits = edits, Draft = null, Notices = notices });
+        return WithDraft(before with { Scenario = scenario, Edits = edits, Draft = null, Notices = notices });
     }
 
-    private LiveState Drafted(LiveState next)
+    private LiveState WithDraft(LiveState next)
     {
         (LiveScenario scenario, LiveEdits edits) = (next.Scenario!, next.Edits);
         if (edits.From is not null || edits.CandidateText is not "")

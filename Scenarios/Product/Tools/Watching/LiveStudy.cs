@@ -55,35 +55,35 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     private readonly ConcurrentDictionary<(RunKey, bool), (RunRecord? Record, Failure? Failure)> finished = new();
     private readonly ConcurrentBag<ulong> brokenSeeds = [];
     private int simulated;
-    private int complete;
-    private int shown;
+    private int completeSeeds;
+    private int shownSeeds;
 
     /// <summary>Runs until all seeds are shown.</summary>
     /// <param name="show">Receives progress and each new result.</param>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     public void Run(Action<LiveProgress, LiveScreen?> show, CancellationToken cancel)
     {
-        PlannedRun[] rest = [.. seeds.SelectMany(runs => runs).SkipWhile(run => Load(run, cancel))];
+        PlannedRun[] remaining = [.. seeds.SelectMany(runs => runs).SkipWhile(run => Load(run, cancel))];
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        using SemaphoreSlim news = new(0);
-        Task simulating = Task.Factory.StartNew(() => Simulate(rest, () => news.Release(), stop.Token),
+        using SemaphoreSlim runFinished = new(0);
+        Task simulating = Task.Factory.StartNew(() => Simulate(remaining, () => runFinished.Release(), stop.Token),
             CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         try
         {
             // Load cached runs of later seeds too, so that their symptoms are counted at once.
-            foreach (PlannedRun run in rest.TakeWhile(_ => news.CurrentCount == 0)) Load(run, cancel);
-            while (shown < seeds.Length)
+            foreach (PlannedRun run in remaining.TakeWhile(_ => runFinished.CurrentCount == 0)) Load(run, cancel);
+            while (shownSeeds < seeds.Length)
             {
                 long begun = Stopwatch.GetTimestamp();
                 bool isOver = simulating.IsCompleted;
                 LiveScreen? screen = Evaluate();
-                HashSet<ulong> onScreen = [.. seeds.Take(shown).Select(runs => runs[0].Spec.Seed)];
+                HashSet<ulong> onScreen = [.. seeds.Take(shownSeeds).Select(runs => runs[0].Spec.Seed)];
                 double share = simulated / Math.Max(1.0, simulated + seeds.Sum(runs => runs.Length) - finished.Count);
                 show(new LiveProgress(share, brokenSeeds.Count(seed => !onScreen.Contains(seed))), screen);
-                if (isOver || shown == seeds.Length) break;
+                if (isOver || shownSeeds == seeds.Length) break;
                 // Limit interim evaluation to 25 % of one core.
                 Task.WaitAny([simulating, Task.Delay(3 * Stopwatch.GetElapsedTime(begun), cancel)], cancel);
-                Task.WaitAny([simulating, news.WaitAsync(stop.Token)], cancel);
+                Task.WaitAny([simulating, runFinished.WaitAsync(stop.Token)], cancel);
             }
 
             simulating.GetAwaiter().GetResult();
@@ -149,7 +149,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         return true;
     }
 
-    /// <summary>A control has the key of its run.</summary>
+    /// <summary>A control run has the same key as the run that it is derived from, so a flag tells them apart.
+    /// </summary>
     private static (RunKey, bool) KeyOf(PlannedRun run) => (run.Key, run.IsControl);
 
     /// <summary>A condition is meant to disturb the network, so under one only a halt or worse counts.</summary>
@@ -159,16 +160,17 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     /// <summary>Evaluates the leading seeds whose runs have all finished; null if no seed was added.</summary>
     private LiveScreen? Evaluate()
     {
-        while (complete < seeds.Length && seeds[complete].All(run => finished.ContainsKey(KeyOf(run)))) complete++;
-        if (complete == shown) return null;
-        shown = complete;
-        PlannedRun[] runs = [.. seeds.Take(shown).SelectMany(seed => seed).Where(run => !run.IsControl)];
+        while (completeSeeds < seeds.Length && seeds[completeSeeds].All(run => finished.ContainsKey(KeyOf(run))))
+            completeSeeds++;
+        if (completeSeeds == shownSeeds) return null;
+        shownSeeds = completeSeeds;
+        PlannedRun[] runs = [.. seeds.Take(shownSeeds).SelectMany(seed => seed).Where(run => !run.IsControl)];
         HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];
-        var on = ScenarioRuns.LoadWithVariants(draft.Scenario,
+        var loaded = ScenarioRuns.LoadWithVariants(draft.Scenario,
             draft.Plan.Select(run => run.Scenario).Where(other => other != draft.Scenario).Distinct(), draft.Plan,
             run => keys.Contains(run.Key) ? finished[KeyOf(run)].Record : null,
             [.. runs.Select(run => new FinishedRun(run, 0, finished[KeyOf(run)].Failure, false, TimeSpan.Zero))], null);
-        on = on.WithControl(run => finished.GetValueOrDefault(KeyOf(run)).Record ?? records.Find(run));
+        loaded = loaded.WithControl(run => finished.GetValueOrDefault(KeyOf(run)).Record ?? records.Find(run));
         PageReport page = new(draft.Plan, draft.IsOriginal
             ? CommandHint.OfPage(options)
             : new PageCommand(Quote.Argument(scenario.FileName), ""))
@@ -177,8 +179,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             Subject = scenario.SubjectOf(draft),
             FreshSeeds = draft.Confirmation?.Seeds,
         };
-        ScenarioOutcome outcome = Evaluator.Evaluate(on);
+        ScenarioOutcome outcome = Evaluator.Evaluate(loaded);
         page.Add(outcome);
-        return new LiveScreen(outcome.Result, [.. page.Beside([])], shown, seeds.Length);
+        return new LiveScreen(outcome.Result, [.. page.Beside([])], shownSeeds, seeds.Length);
     }
 }

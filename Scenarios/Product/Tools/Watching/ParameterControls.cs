@@ -16,17 +16,17 @@ internal static class ParameterControls
     [
         .. Declared(ParameterFormat.ConstantSettings),
         new(EpochFormat.TargetViewTime.Key, EpochFormat.TargetViewTime.Label!,
-            at => GoDuration.FormatFlag(at.Set.Epoch.TargetView),
+            source => GoDuration.FormatFlag(source.Set.Epoch.TargetView),
             (set, value) => set.Put(null, "epoch", "target-duration").Put(Yaml.Word(value), "epoch",
                 EpochFormat.TargetViewTime.Key))
         {
             ChangesCandidate = true,
             Most = LongestView,
             // Choose the slider's step so that the epoch's target duration is whole seconds, as required.
-            Stops = at => Milliseconds(at.Set.Epoch.TargetView, StopsOf(EpochFormat.TargetViewTime),
-                1_000 / (long)BigInteger.GreatestCommonDivisor(at.Set.Epoch.Views, 100)),
-            Caveat = at => ((string[])["target-view-time", "target-duration"])
-                .Any(key => Mentions(at.Written.Find("conditions"), key))
+            Stops = source => Milliseconds(source.Set.Epoch.TargetView, StopsOf(EpochFormat.TargetViewTime),
+                1_000 / (long)BigInteger.GreatestCommonDivisor(source.Set.Epoch.Views, 100)),
+            Caveat = source => ((string[])["target-view-time", "target-duration"])
+                .Any(key => Mentions(source.Written.Find("conditions"), key))
                 ? "This also overrides the target that a condition sets."
                 : null,
         },
@@ -39,17 +39,17 @@ internal static class ParameterControls
         let input = InputList.FindByName(setting.Field.Key)!
         let stops = StopsOf(setting.Field)
         let time = setting as Setting<Parameters, SimDuration>
-        select new LiveControl(input.Names[0], input.Label, at => setting.TextIn(at.Set.Parameters),
+        select new LiveControl(input.Names[0], input.Label, source => setting.TextIn(source.Set.Parameters),
             (set, value) => input.Put(set, Yaml.Word(value)))
         {
             ChangesCandidate = true,
             Most = time is null ? null : LongestView,
-            Stops = at => time is null ? stops : Milliseconds(time.In(at.Set.Parameters), stops),
-            Disabled = at => setting.Field.IsCruiseControl && !at.Set.Parameters.CruiseControl.Enabled
-                && !at.Set.LiveValues.Contains(new LiveValue(LiveSetting.CruiseEnabled, 1))
+            Stops = source => time is null ? stops : Milliseconds(time.In(source.Set.Parameters), stops),
+            Disabled = source => setting.Field.IsCruiseControl && !source.Set.Parameters.CruiseControl.Enabled
+                && !source.Set.LiveValues.Contains(new LiveValue(LiveSetting.CruiseEnabled, 1))
                 ? "Cruise control is disabled in this set."
                 : null,
-            Caveat = at => Overridden(at, setting.Field.Key),
+            Caveat = source => Overridden(source, setting.Field.Key),
         };
 
     /// <summary>
@@ -65,8 +65,8 @@ internal static class ParameterControls
             .Select(i => GoDuration.FormatFlag(SimDuration.FromMilliseconds(i * step)));
     }
 
-    private static string? Overridden(ControlSource at, string key) =>
-        ((string[])["upgrade", "protocol", "grid"]).Any(section => Mentions(at.Written.Find(section), key))
+    private static string? Overridden(ControlSource source, string key) =>
+        ((string[])["upgrade", "protocol", "grid"]).Any(section => Mentions(source.Written.Find(section), key))
             ? "An image or a governance action in the file overrides this where it applies."
             : null;
 }

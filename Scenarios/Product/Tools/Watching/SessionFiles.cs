@@ -8,10 +8,10 @@ using static System.FormattableString;
 namespace FlowSim.Scenarios.Watching;
 
 /// <summary>A session that an earlier or another <c>watch</c> saved.</summary>
-/// <param name="ForDisplay">The scenario that was on the page.</param>
+/// <param name="ShownScenario">The scenario that was on the page.</param>
 /// <param name="Edits">By scenario.</param>
 internal sealed record SavedSession(
-    string Path, DateTime Time, string ForDisplay, OrderedDictionary<string, LiveEdits> Edits)
+    string Path, DateTime Time, string ShownScenario, OrderedDictionary<string, LiveEdits> Edits)
 {
     public string Name => System.IO.Path.GetFileName(Path);
 
@@ -41,12 +41,12 @@ internal sealed class SessionFiles(string results, string watched)
     private string Owner => Path.GetRelativePath(results, watched).Replace('\\', '/');
 
     /// <summary>The saved sessions of the watched file that have any work, newest first.</summary>
-    /// <param name="damages">Receives a sentence on each file that cannot be resumed.</param>
-    public SavedSession[] Find(List<string> damages) => !Directory.Exists(results) ? [] :
+    /// <param name="problems">Receives a sentence on each file that cannot be resumed.</param>
+    public SavedSession[] Find(List<string> problems) => !Directory.Exists(results) ? [] :
     [
         .. Directory.EnumerateFiles(results, "*-session-*.yaml")
             .Where(path => Regex.IsMatch(Path.GetFileName(path), $@"^{Regex.Escape(prefix)}\d+\.yaml\z"))
-            .Order(StringComparer.Ordinal).Select(path => Read(path, damages)).OfType<SavedSession>()
+            .Order(StringComparer.Ordinal).Select(path => Read(path, problems)).OfType<SavedSession>()
             .Where(session => session.Edits.Values.Any(edits => edits.HasWork))
             .OrderByDescending(session => session.Time),
     ];
@@ -94,7 +94,7 @@ internal sealed class SessionFiles(string results, string watched)
         $"{Key}:", StringComparison.Ordinal)).Where(line => line is not ("" or ['#', ..])));
 
     /// <summary>Null for another file's session, a newer format, or a damaged file.</summary>
-    private SavedSession? Read(string path, List<string> damages)
+    private SavedSession? Read(string path, List<string> problems)
     {
         try
         {
@@ -113,7 +113,7 @@ internal sealed class SessionFiles(string results, string watched)
         catch (Exception failed) when (failed is ScenarioException or IOException or UnauthorizedAccessException)
         {
             string why = failed is ScenarioException { At: not null } wrong ? wrong.Problem : failed.Message;
-            damages.Add($"{path} cannot be resumed: {InputFile.OneLine(why)}.");
+            problems.Add($"{path} cannot be resumed: {InputFile.OneLine(why)}.");
             return null;
         }
     }

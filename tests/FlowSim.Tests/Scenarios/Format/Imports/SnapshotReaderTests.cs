@@ -158,7 +158,7 @@ public sealed class SnapshotReaderTests
             if (!Accepts(() => SnapshotReader.Read(path), json)) continue;
             read++;
             Accepts(() => EpochAhead.Read(new DateTime(2027, 2, 1), path, "testnet-2026", []), json);
-            Accepts(() => new RecoverInput { Snapshot = path, Profile = "testnet-2026" }.ToOrder().Later, json);
+            Accepts(() => new RecoverInput { Snapshot = path, Profile = "testnet-2026" }.ToRequest().Later, json);
         }
 
         Assert.That(read, Is.InRange(rounds / 10, rounds * 9 / 10), "both outcomes occur");

@@ -150,7 +150,7 @@ public sealed class SnapshotStateTests
         using Written files = Files(late);
         DateTime read = DateTime.UnixEpoch.AddSeconds(late.Now);
         EpochAhead epoch = EpochAhead.Read(read, files.PathOf("snapshot.json"), "testnet-2026", []);
-        Assert.That((epoch.KeysFrom, epoch.Ends),
+        Assert.That((epoch.DkgStart, epoch.Ends),
             Is.EqualTo((read.AddSeconds(7_600 / 8), read.AddSeconds(16_000 / 8))));
     }
 }

@@ -96,7 +96,7 @@ public sealed class PingTests
     public void Steady_pings_contradict_the_assumed_jitter_unless_they_are_rounded()
     {
         Indication steady = Jitter(Steady(88, 200));
-        Assert.That((steady.Verdict, steady.Assumption.Choices[steady.InProfile].Name),
+        Assert.That((steady.Verdict, steady.Assumption.Choices[steady.ChoiceInProfile].Name),
             Is.EqualTo((AssumptionVerdict.Contradicted, "hardly-any")));
         // Whole milliseconds hide the 4 % by which a path of 22 ms varies.
         Assert.That(Jitter([.. Enumerable.Range(0, 200).Select(i => i % 50 == 0 ? 33.0 : 22)]).Verdict,

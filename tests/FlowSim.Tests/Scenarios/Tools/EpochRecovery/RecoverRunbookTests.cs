@@ -6,7 +6,7 @@ public sealed class RecoverRunbookTests
     private static RecoveryRequest OrderOf(Written files, SomeSnapshot snapshot, string? profile = null)
     {
         string path = files.With("snapshot.json", snapshot.Json).PathOf("snapshot.json");
-        return new RecoverInput { Snapshot = path, Profile = profile, Seeds = 1 }.ToOrder();
+        return new RecoverInput { Snapshot = path, Profile = profile, Seeds = 1 }.ToRequest();
     }
 
     private static (Deadlines Deadlines, string Text) Runbook(Written files, RecoveryRequest request)
@@ -36,19 +36,19 @@ public sealed class RecoverRunbookTests
         SomeSnapshot saved = SomeSnapshot.Testnet;
         using Written files = new Written().With("snapshot.json", saved.Json);
         RecoverInput input = new() { Snapshot = files.PathOf("snapshot.json") };
-        RecoveryRequest later = (input with { At = saved.Now + 20 }).ToOrder();
+        RecoveryRequest later = (input with { At = saved.Now + 20 }).ToRequest();
         Assert.That(later.RequestedAt, Is.EqualTo(saved.Now));
         Assert.That(later.Sources.Note, Does.Contain("20 s before --at"));
-        RecoveryRequest estimated = (input with { View = saved.View + 1_200 }).ToOrder();
+        RecoveryRequest estimated = (input with { View = saved.View + 1_200 }).ToRequest();
         Assert.That(estimated.RequestedAt, Is.EqualTo(saved.Now + estimated.Observed!.Lengths.SecondsOf(1_200)));
         Assert.That(estimated.Sources.Note, Does.Contain("is estimated"));
-        Assert.That(() => (input with { At = saved.Now - 60 }).ToOrder(),
+        Assert.That(() => (input with { At = saved.Now - 60 }).ToRequest(),
             Throws.TypeOf<ScenarioException>().With.Message.Contains("--at is before"));
-        Assert.That(() => (input with { View = saved.View - 1 }).ToOrder(),
+        Assert.That(() => (input with { View = saved.View - 1 }).ToRequest(),
             Throws.TypeOf<ScenarioException>().With.Message.Contains("--view is before"));
-        Assert.That((input with { At = saved.Now + 600, View = saved.View + 1_200 }).ToOrder().RequestedAt,
+        Assert.That((input with { At = saved.Now + 600, View = saved.View + 1_200 }).ToRequest().RequestedAt,
             Is.EqualTo(saved.Now + 600));
-        Assert.That((input with { At = saved.Now }).ToOrder().RequestedAt, Is.EqualTo(saved.Now));
+        Assert.That((input with { At = saved.Now }).ToRequest().RequestedAt, Is.EqualTo(saved.Now));
     }
 
     /// <summary>The extensions so far had 300 views; governance has since set 600.</summary>
@@ -125,7 +125,7 @@ public sealed class RecoverRunbookTests
             At = 1_795_636_800,
             TargetEnd = 1_795_653_991,
             ViewTime = rate is { } views ? new SimDuration((long)(1e9 / views)) : null,
-        }.ToOrder();
+        }.ToRequest();
         Deadlines deadlines = new(request, CruiseControlConfig.Default, 1 / 7.0);
         Assert.That(deadlines.Earliest(request.At.LastToSubmit) - request.RequestedAt, Is.InRange(least, most));
     }
@@ -158,7 +158,7 @@ public sealed class RecoverRunbookTests
         FallbackState at = new(lengths, 0, 0, 3_999, lengths.ViewTime, 4_000, 0);
         Forecast forecast = Forecast.Of(at, RecoveryEpoch.Ending(at, 8_000, 1_200)!, CruiseControlConfig.Default,
             SimDuration.FromMilliseconds(90), [CruiseControlConfig.Default.MinViewDuration], isMoved: true);
-        Assert.That(forecast.RunsAway, Is.Null);
+        Assert.That(forecast.Surge, Is.Null);
     }
 
     [Test]

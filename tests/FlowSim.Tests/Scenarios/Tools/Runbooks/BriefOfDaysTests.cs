@@ -71,7 +71,7 @@ public sealed class BriefOfDaysTests
     {
         using Written files = new Written().With("nodes.csv", ListOf(consensus, "0.49.0"));
         RunbookRequest order = OrderOf(files, "rolling");
-        Assert.That(new Preparations(order, order.Clusters).Unfinal, Is.EqualTo(chance).Within(1e-9));
+        Assert.That(new Preparations(order, order.Clusters).StallChance, Is.EqualTo(chance).Within(1e-9));
     }
 
     [Test]
@@ -116,9 +116,9 @@ public sealed class BriefOfDaysTests
         RunbookRequest order = OrderOf(files, "rolling") with { At = read.AddHours(1) };
         order = order with { Epoch = EpochAhead.At(order.At!.Value, saved, order.Lengths) };
         Assert.That(order.Epoch!.Until(read.AddDays(14), order.Lengths).Select(epoch =>
-            (epoch.Ends - epoch.KeysFrom, epoch.KeysUntil - epoch.KeysFrom)), Is.EqualTo(Enumerable.Repeat(
+            (epoch.Ends - epoch.DkgStart, epoch.DkgEnd - epoch.DkgStart)), Is.EqualTo(Enumerable.Repeat(
                 (TimeSpan.FromSeconds(32_000), TimeSpan.FromSeconds(24_000)), 2)));
-        Assert.That((order.HasDefaultKeys, order.FirstState(Days)), Is.EqualTo((false, (YamlMapping?)null)));
+        Assert.That((order.HasProfileDkgLength, order.FirstState(Days)), Is.EqualTo((false, (YamlMapping?)null)));
     }
 
     private static (int Code, string Output, string Error) Brief(Written files, string strategy, string at)

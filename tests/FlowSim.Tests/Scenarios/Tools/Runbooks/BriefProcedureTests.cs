@@ -27,7 +27,7 @@ public sealed class BriefProcedureTests
     {
         Measurement run = Run("drain", "shared-bug");
         Assert.That(Harm.FindAll(run).Select(harm => harm.Code), Is.EqualTo(["incorrect-seal"]));
-        Assert.That(RunbookResult.WrongOf(run).Select(start => start.By),
+        Assert.That(RunbookResult.DivergedIn(run).Select(start => start.By),
             Is.Not.Empty.And.All.EqualTo(Detector.Nobody));
     }
 

@@ -299,10 +299,10 @@ public sealed class BriefTests
             DkgPhaseViews = 3_000,
         };
         EpochAhead soon = EpochAhead.At(read.AddHours(1), saved, week);
-        Assert.That((soon.KeysFrom, soon.KeysUntil, soon.Ends),
+        Assert.That((soon.DkgStart, soon.DkgEnd, soon.Ends),
             Is.EqualTo((read.AddHours(16), read.AddHours(18), read.AddDays(1))));
         EpochAhead later = EpochAhead.At(read.AddDays(2), saved, week);
-        Assert.That((later.KeysFrom, later.Ends), Is.EqualTo((read.AddDays(8).AddHours(-8), read.AddDays(8))));
+        Assert.That((later.DkgStart, later.Ends), Is.EqualTo((read.AddDays(8).AddHours(-8), read.AddDays(8))));
 
         // In fallback the epoch is extended a threshold before its end, and again and again.
         EpochAhead fallback = EpochAhead.At(read.AddDays(2), saved with { IsFallback = true }, week);

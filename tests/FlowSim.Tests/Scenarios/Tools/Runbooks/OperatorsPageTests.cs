@@ -87,7 +87,7 @@ public sealed class OperatorsPageTests
         };
         Cause cause = Cause.Of(run)!;
         Assert.That(cause.Remedy(order), Does.StartWith(remedy));
-        Assert.That(Cause.All.Select(one => one.Seen(order)), Is.Unique);
+        Assert.That(Cause.All.Select(one => one.DescribeSymptom(order)), Is.Unique);
         Assert.That(Cause.Of(run with { Starts = [] }), Is.Null, "what runs do not show is not guessed");
     }
 }

@@ -125,7 +125,7 @@ public sealed class RestartRuleTests
         var (bug, trace) = fleet.Run(fleet.Scenario("bug"));
         Assert.That((bug.Stopped, bug.Stuck, bug.EndDiverged), Is.EqualTo((1, 0, 1)));
         RunbookScenario trial = FailureCause.FindAll(fleet.Order, [bug])
-            .Single(cause => cause.Stopped.Count > 0).Trial(fleet.Order)!;
+            .Single(cause => cause.Affected.Count > 0).Trial(fleet.Order)!;
         var (repaired, after) = fleet.Run(trial);
         Assert.That((trial.Name, repaired.Stuck, repaired.EndDiverged), Is.EqualTo(("faulty-version", 0, 0)));
         Assert.That(trace.ReturnsAtAnnouncement ?? after.ReturnsAtAnnouncement, Is.Null);

@@ -46,7 +46,7 @@ public sealed class RollingPlanTests
         using Written files = new();
         RunbookRequest request = OrderOf(files, 3, window) with { BugShare = share };
         Assert.That(request.Plan.InTurns!.Turns!.Plan!.Soak, Is.EqualTo(Minutes(soak)));
-        Assert.That(string.Join(' ', BriefSheet.Reach(request).Select(line => line.Text)), Does.Match(said));
+        Assert.That(string.Join(' ', BriefSheet.DescribeCoverage(request).Select(line => line.Text)), Does.Match(said));
     }
 
     [TestCase(30, 120, "as-planned"), TestCase(30, 0, "slow-starts"), TestCase(14 * 24 * 60, 0, "as-planned"), Long]
