@@ -65,8 +65,8 @@ internal static class NodeScripts
     /// <summary>The section that explains the script's answers.</summary>
     public static SheetPart Answers =>
         new("What do the script's answers mean?", $"{Untried} {ScriptLimit} {MeaningOfWorks}")
-    {
-        Table =
+        {
+            Table =
         [
             ["Answer", "Meaning", "Unless your step says otherwise"],
             [
@@ -93,7 +93,7 @@ internal static class NodeScripts
             ["STUCK", "The node finalizes no block", "Call"],
             ["UNREACHABLE or UNKNOWN", "The node was not checked", "Correct the command, or call. Do not restart"],
         ],
-    };
+        };
 
     /// <summary>The step that gets flow-go's tool for repairs.</summary>
     /// <remarks>See flow-go's cmd/Dockerfile, Makefile and .github/workflows/tools.yml.</remarks>
