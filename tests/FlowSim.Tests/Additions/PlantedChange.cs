@@ -63,8 +63,8 @@ public sealed record PlantedChange(string Name, string File, string Line, string
             "if (timeout.Tick == 0 && timeout.View.Value >= committee.FirstCounted) localTimeouts++;",
             "if (timeout.View.Value >= committee.FirstCounted) localTimeouts++;"),
         new("lost views are divided by a view too few", "Analysis/Metrics/ConsensusObserver.cs",
-            "ulong views = decided - committee.FirstCounted + 1;",
-            "ulong views = decided - committee.FirstCounted;"),
+            "ulong views = decidedView - committee.FirstCounted + 1;",
+            "ulong views = decidedView - committee.FirstCounted;"),
         new("execution counts from when the client is told", "Analysis/Metrics/TransactionRecord.cs",
             "Execution = changed.Since - at;",
             "Execution = now - at;"),
@@ -72,8 +72,8 @@ public sealed record PlantedChange(string Name, string File, string Line, string
             "Execution.Reach(second, at);",
             "Execution.Reach(first, at);"),
         new("who is early counts as back on schedule", "Analysis/Metrics/Recovery.cs",
-            "if (Math.Abs(error) > BandSeconds) views = 0;",
-            "if (error > BandSeconds) views = 0;"),
+            "if (Math.Abs(error) > BandSeconds) viewsOnSchedule = 0;",
+            "if (error > BandSeconds) viewsOnSchedule = 0;"),
     ];
 
     /// <summary>What flow-go did before a fix.</summary>
