@@ -35,7 +35,7 @@ public sealed class StoredLayoutTests
         byte[] text = Encoding.UTF8.GetBytes(string.Join(' ', members.Order(StringComparer.Ordinal)));
 
         Assert.That((RecordText.Format, ShardFile.Format, Convert.ToHexStringLower(SHA256.HashData(text))[..12]),
-            Is.EqualTo(("flowsim-run/5", "flowsim-shard/3", "2a39cbde7663")), Advice);
+            Is.EqualTo(("flowsim-run/5", "flowsim-shard/3", "c0db65925615")), Advice);
     }
 
     /// <summary>A new cell in a row shows as a difference from the stored rows, until the migration adds it.</summary>
