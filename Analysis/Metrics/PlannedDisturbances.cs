@@ -32,21 +32,6 @@ internal static class PlannedDisturbances
     /// <summary>Whether the run may have further disturbances, whose times are not known in advance.</summary>
     public static bool MayGetMore(RunSpec spec) => spec.Upgrade is not null || spec.AgreedParameters.Count > 0;
 
-    /// <summary>Whether operators stop nodes by plan, for a rollout or a single restart.</summary>
-    public static bool RestartsNodes(RunSpec spec) => spec.Upgrade is { } upgrade
-        && (upgrade.Rollouts.Count + upgrade.Acts.Count + upgrade.Releases.Count > 0
-            || upgrade.Strategy.Spork is not null || upgrade.Operators.Restarts is { MeanUptime: null });
-
-    /// <summary>Whether new rules or parameters may activate without a restart.</summary>
-    public static bool MayActivate(RunSpec spec)
-    {
-        if (spec.AgreedParameters.Count > 0) return true;
-        if (spec.Upgrade is not { } upgrade) return false;
-        return upgrade.Specified.Count > 0
-            || upgrade.Strategy.Changes(upgrade.Images, [.. spec.Protocol?.Governance.Select(act => act.Call) ?? []])
-                .Count > 0;
-    }
-
     /// <summary>Whether operators or governance may disturb consensus.</summary>
     public static bool MayChangeConsensus(RunSpec spec)
     {

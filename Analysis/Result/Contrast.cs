@@ -149,9 +149,6 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
         || (Verdict is VerdictKind.Identical
             && !(IsWindowMetric && (Difference!.Low < -Margin || Difference.High > Margin)));
 
-    /// <summary>Whether there are several pairs, and all differ in the same direction.</summary>
-    internal bool IsUnanimous => Pairs > 1 && Math.Max(Higher, Lower) == Pairs;
-
     internal bool IsSignificant => Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs;
 
     /// <summary>

@@ -6,9 +6,6 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Remedy">An imperative clause.</param>
 internal sealed record IneffectiveKey(string Path, string Reason, string Remedy)
 {
-    /// <summary>The sets or sweep cells that write it, by their names in the result.</summary>
-    public IReadOnlyList<string> Sets { get; init; } = [];
-
     /// <summary>The conditions and model variants that write it.</summary>
     public IReadOnlyList<string> Variants { get; init; } = [];
 

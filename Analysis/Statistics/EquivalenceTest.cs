@@ -99,8 +99,7 @@ internal static class ZeroEventBound
 
     /// <summary>For instance <c>10 seeds can miss events that occur in under 26% of the runs</c>.</summary>
     /// <param name="runs">Runs without the event.</param>
-    /// <param name="whom">What the runs are called.</param>
-    public static string Text(int runs, string whom = "the runs") =>
+    public static string Text(int runs) =>
         FormattableString.Invariant($"{runs} {(runs == 1 ? "seed" : "seeds")} can miss events that occur in under ")
-        + FormattableString.Invariant($"{100 * Share(runs):G2}% of {whom}");
+        + FormattableString.Invariant($"{100 * Share(runs):G2}% of the runs");
 }

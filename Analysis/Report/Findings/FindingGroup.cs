@@ -46,14 +46,10 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
             Occurrences = found,
         };
 
-    /// <summary>The same finding, for some of its occurrences.</summary>
-    public FindingGroup WithOccurrences(Occurrence[] occurrences, ScenarioResult result, bool isShort) =>
-        Of(Rule, occurrences, result, isShort);
-
     /// <summary>A line for each set and condition in which "What happened" counts it.</summary>
     public IEnumerable<string> LinesByScope(ScenarioResult result) => Occurrences.Where(_ => CountsRuns)
         .GroupBy(occurrence => occurrence.Scope)
-        .Select(same => WithOccurrences([.. same], result, isShort: false).Line);
+        .Select(same => Of(Rule, [.. same], result, isShort: false).Line);
 
     private static bool IsNote(Occurrence[] found) =>
         found.Any(occurrence => occurrence.IsInAnswer) || found.All(occurrence => occurrence.FollowsDivergence);

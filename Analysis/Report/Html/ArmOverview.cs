@@ -115,7 +115,7 @@ internal sealed class ArmOverview(ScenarioResult result)
                 + ContrastText.Word(change);
         return new KeyNumber(reason is null ? Marked(arm.Label, arm) : $"{reason}, at {levels}",
             reason is null
-                ? metricName + CompressionText.ClockOf(result, shown) + PeriodText.OfSet(result, shown, arm.Set, null)
+                ? metricName + CompressionText.ClockOf(result, shown) + PeriodText.OfSet(result, shown, arm.Set)
                 : null,
             result.Find(shown, arm.Set)?.Estimate is { } mean ? MetricFormatter.FigureOf(shown, mean).Cell.Text : "-",
             string.Join(" · ",

@@ -54,7 +54,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
             PlannedRun first = distinct[i].First();
             bool isCached = entries.ContainsKey(first.Id) || store?.Find(first) is not null;
             Failure? failure = isCached ? FailureOf(first) : Simulate(first, stop);
-            foreach (PlannedRun run in distinct[i]) finished(new FinishedRun(run, 0, failure, isCached, TimeSpan.Zero));
+            foreach (PlannedRun run in distinct[i]) finished(new FinishedRun(run, 0, failure, isCached));
             return true;
         }, cancel);
     }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 using System.Text.Json.Serialization;
 using System.Threading;
@@ -15,13 +14,11 @@ namespace FlowSim.Scenarios.Running;
 /// <param name="Deliveries">Messages simulated for it.</param>
 /// <param name="Failure">Why the run has no result; null on success.</param>
 /// <param name="IsReused">Whether the result came from the cache.</param>
-/// <param name="Elapsed">Wall-clock duration.</param>
-internal sealed record FinishedRun(
-    PlannedRun Run, long Deliveries, Failure? Failure, bool IsReused, TimeSpan Elapsed)
+internal sealed record FinishedRun(PlannedRun Run, long Deliveries, Failure? Failure, bool IsReused)
 {
     /// <summary>A run whose violation an earlier command stored.</summary>
     internal static FinishedRun Of(PlannedRun run, Violation stored) => new(run, 0,
-        new Failure(stored.Line, stored.Digest, "", IsResult: !stored.IsInternalError), IsReused: true, TimeSpan.Zero);
+        new Failure(stored.Line, stored.Digest, "", IsResult: !stored.IsInternalError), IsReused: true);
 
     /// <summary>A failed run for each of the given runs that has a stored violation instead of a record.</summary>
     internal static IEnumerable<FinishedRun> Violations(IEnumerable<PlannedRun> runs, RecordStore store) =>
@@ -83,7 +80,7 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
             {
                 finished(done);
                 foreach (PlannedRun same in distinct[i].Skip(1))
-                    finished(done with { Run = same, Deliveries = 0, IsReused = true, Elapsed = TimeSpan.Zero });
+                    finished(done with { Run = same, Deliveries = 0, IsReused = true });
             }
 
             AfterEachRun?.Invoke();
@@ -99,10 +96,9 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
 
     private FinishedRun Finish(PlannedRun run, WorkSlot slot, CancellationToken cancel)
     {
-        long startedAt = Stopwatch.GetTimestamp();
         // Records from shards were validated when their files were read.
         if (!isFresh && !isRepeated && store.IsPacked(run.Id))
-            return new FinishedRun(run, 0, null, IsReused: true, TimeSpan.Zero);
+            return new FinishedRun(run, 0, null, IsReused: true);
         RunRecord? cached = isFresh ? null : store.Find(run);
         (byte[]? fresh, Failure? failure) = cached is null ? Simulate(run, QueueKind.Wheel, slot, cancel)
             : (null, null);
@@ -120,7 +116,7 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
         }
 
         return new FinishedRun(run, DeliveriesIn(fresh) + DeliveriesIn(repeated), failure,
-            IsReused: cached is not null && !isRepeated, Stopwatch.GetElapsedTime(startedAt));
+            IsReused: cached is not null && !isRepeated);
     }
 
     /// <summary>Returns the serialized record, or the failure.</summary>

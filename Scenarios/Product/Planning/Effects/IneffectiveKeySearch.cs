@@ -47,14 +47,12 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
         return new IneffectiveKey(key.Key.Path, string.Join(", or ", causes.Select(need => need.Reason)),
             causes[0].Remedy)
         {
-            Sets = Distinct(
-                key.Writers.Where(writer => writer.Layer.Writer == KeyWriter.Set).Select(writer => writer.Set)),
             Variants = Distinct(
-                key.Writers.Where(writer => writer.Layer.Writer is KeyWriter.Variant or KeyWriter.Challenge)
-                .Select(writer => writer.Layer.Name!)),
+                key.Writers.Where(layer => layer.Writer is KeyWriter.Variant or KeyWriter.Challenge)
+                .Select(layer => layer.Name!)),
             Where =
-                Where(Distinct(key.Writers.Select(writer => writer.Layer.IsSwept ? "the sweep" : writer.Layer.Name))),
-            Value = key.Writers[0].Layer.Writer == KeyWriter.Scenario
+                Where(Distinct(key.Writers.Select(layer => layer.IsSwept ? "the sweep" : layer.Name))),
+            Value = key.Writers[0].Writer == KeyWriter.Scenario
                 && key.Key is { IsInList: false, Value: YamlScalar } ? key.Key.Value.InOneLine : null,
             MovesOnlySchedule = key.MovesOnlySchedule,
         };

@@ -19,8 +19,8 @@ internal sealed class KeyVerdict(WrittenKey first)
 
     public HashSet<(SourcePosition, string)> Origins { get; } = [];
 
-    /// <summary>The layers that write it, each with a set that has the layer.</summary>
-    public List<(KeyLayer Layer, string Set)> Writers { get; } = [];
+    /// <summary>The layers that write it.</summary>
+    public List<KeyLayer> Writers { get; } = [];
 }
 
 /// <summary>Judges each written key of one scenario over all its sets and variants.</summary>
@@ -113,7 +113,7 @@ internal sealed class KeyVerdicts
                 verdict.IsUsed = unmet is null;
                 if (unmet is null) continue;
                 verdict.UnmetNeeds.Add(unmet);
-                verdict.Writers.Add((layer, run.Set));
+                verdict.Writers.Add(layer);
             }
         }
     }

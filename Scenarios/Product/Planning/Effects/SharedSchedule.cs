@@ -14,7 +14,7 @@ internal static class SharedSchedule
         IReadOnlyList<Scenario> variants, KeyVerdict key, Func<WrittenScenario, Scenario?> resolve)
     {
         Scenario study = variants[0];
-        if (key.Writers[0].Layer is { Writer: KeyWriter.Challenge, Name: var challenge })
+        if (key.Writers[0] is { Writer: KeyWriter.Challenge, Name: var challenge })
             return !AreAlike(study, variants.First(scenario => scenario.Variant == challenge));
         WrittenScenario text = study.Inputs!.Text, without;
         try
@@ -31,7 +31,7 @@ internal static class SharedSchedule
 
     /// <summary>Whether a key is written to be compared, and all runs of the comparison have one schedule.</summary>
     public static bool IsSameInAll(IReadOnlyList<Scenario> variants, KeyVerdict key) =>
-        key.Writers[0].Layer.Writer switch
+        key.Writers[0].Writer switch
         {
             KeyWriter.Scenario or KeyWriter.Challenge => false,
             KeyWriter.Set when variants[0].Inputs!.Text.Sets.Count == 1 => false,

@@ -166,7 +166,7 @@ internal sealed record Attempt(YamlMapping Scenario, PlannedRun Run, TrialOutcom
         { Broken: { } broken } => Failure.Of(broken).Line,
         { Record: { } record } when Signature is FailureSignature.Missed =>
             MissedLine(RunCompletion.CompleteAlone(Run, record).Measurement),
-        _ => ProblemText.Line(BrokenChains.FindProblems(Run.Scenario, [Outcome.Record!.Measurement], []).First(),
+        _ => ProblemText.Line(BrokenChains.FindProblems(Run.Scenario, [Outcome.Record!.Measurement]).First(),
             namesSet: Run.Scenario.Sets.Count > 1),
     };
 

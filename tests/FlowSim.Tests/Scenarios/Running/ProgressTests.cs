@@ -3,7 +3,7 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>In a pipe, progress is few lines, at growing intervals.</summary>
 public sealed class ProgressTests
 {
-    private static readonly FinishedRun Run = new(Plan.Of(Written.Load(Tiny.Text))[0], 0, null, false, TimeSpan.Zero);
+    private static readonly FinishedRun Run = new(Plan.Of(Written.Load(Tiny.Text))[0], 0, null, false);
 
     [TestCase(90, new int[0])]
     [TestCase(350, new[] { 29, 87 })]

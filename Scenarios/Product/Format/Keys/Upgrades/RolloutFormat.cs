@@ -108,7 +108,7 @@ internal static class RolloutFormat
         if (at.Or(AddSwapDelay, false) && pace is not Pace.Window)
             throw at.Error("'add-swap-delay' lengthens a 'window'; remove it, or remove 'habits'", AddSwapDelay);
         return new WrittenRollout(at.Get(Image), at.Or(OfKey, null!), wrong, at.Node(From)!.At, at.Node(ByOperator)?.At,
-            at.Node(MaxOffline)?.At ?? at.At, WaveFormat.PlacesOf(at.Node(waveField)),
+            WaveFormat.PlacesOf(at.Node(waveField)),
             new Rollout(0, new NodeSet(0, []), SimTime.Zero + at.Get(From))
             {
                 NotBefore = at.Has(NotBefore) ? new Height((ulong)at.Get(NotBefore)) : null,

@@ -205,12 +205,11 @@ internal sealed record WrittenRelease(YamlScalar Image, SourcePosition AtAt, Sim
 /// <param name="Wrong">The image that some nodes get by mistake, or null.</param>
 /// <param name="FromAt">The source position of <c>from</c>.</param>
 /// <param name="ByAt">The source position of <c>by</c>, if set.</param>
-/// <param name="LimitAt">The source position of <c>max-offline</c>.</param>
 /// <param name="WavesAt">The source position of each wave.</param>
 /// <param name="Plan">The remaining settings, with an empty node set.</param>
 internal sealed record WrittenRollout(
     YamlScalar Image, WrittenSelector? Nodes, YamlScalar? Wrong, SourcePosition FromAt, SourcePosition? ByAt,
-    SourcePosition LimitAt, IReadOnlyList<SourcePosition> WavesAt, Rollout Plan)
+    IReadOnlyList<SourcePosition> WavesAt, Rollout Plan)
 {
     /// <summary>Where a user's procedure is selected; null for none.</summary>
     internal SourcePosition? ProcedureAt { get; init; }

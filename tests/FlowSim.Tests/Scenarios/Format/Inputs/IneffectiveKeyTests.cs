@@ -72,7 +72,6 @@ public sealed class IneffectiveKeyTests
         IneffectiveKey key = IdleIn(ConditionCases.File($"{Guide}; sweep: {{ over: [1m, 5m] }}")).Single();
 
         Assert.That((key.Path, key.MovesOnlySchedule), Is.EqualTo(("upgrade-study.rollout.over", true)));
-        Assert.That(key.Sets, Is.EqualTo(new[] { "1m", "5m" }));
     }
 
     [Test]

@@ -37,7 +37,8 @@ public sealed class LiveAnswerTests
         using LiveSession session = Open(With("faults: [ { crash: { role: consensus, count: 1 }, during: 5s..9s }, "
             + "{ slow-link: { extra: 5ms }, during: 5s..9s } ]"));
         Assert.That(session.State.Scenario!.Controls
-            .Select(control => string.Join(' ', control.Label.ToUpperInvariant().Split(' ').Order())), Is.Unique);
+            .Select(control => control.Label.ToUpperInvariant().Split(' ').Order(StringComparer.Ordinal))
+            .Select(words => string.Join(' ', words)), Is.Unique);
     }
 
     private static string CopiedAnswer(LiveScreen screen) => (string)Unpack(screen)["markdown"]!;
