@@ -16,6 +16,8 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
     /// <summary>The node counts of each set; empty unless they differ.</summary>
     public IReadOnlyList<CommitteeSize> Committees { get; init; } = [];
 
+    internal bool VariesNodeCounts => Committees.Count > 0;
+
     /// <summary>The timing inputs by set; null without a plan.</summary>
     internal IReadOnlyDictionary<string, SetTiming>? Timings { get; init; }
 

@@ -70,6 +70,8 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// </summary>
     internal static RunHalt? Of(Measurement run, DivergenceWindow window)
     {
+        // Three stalls matter, and may be the same one: the run's reported halt, that halt if it lasted until the run
+        // ended, and the stall at the close of the observation window. The last decides whether a halt counts.
         RunStall? halt = RunStalls.HaltOf(run);
         RunStall? atEnd = halt is not null && RunStalls.EndsRun(halt) ? halt : null;
         // A repaired halt counts although it ended, whether the runbook or a script repaired it.
@@ -92,14 +94,15 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// </summary>
     internal static SimTime? CutSince(UpgradeTimeline timeline, SimTime at) =>
         OngoingStalls(timeline, "finality", at).Concat(OngoingStalls(timeline, "execution", at))
-            .Min(outage => (SimTime?)outage.From);
+            .Min(stall => (SimTime?)stall.From);
 
     /// <summary>What a halt stopped, and whether that may resume.</summary>
     internal static HaltKind KindOf(RunStall halt)
     {
         if (!halt.IsOpen) return HaltKind.Resumed;
         if (halt.Stage is StalledStage.Sealing) return HaltKind.Sealing;
-        return halt.Run.Halted is { Timeout: null } ? HaltKind.Finalization : HaltKind.FinalizationMayResume;
+        bool awaitsNoTimeout = halt.Run.Halted is { Timeout: null };
+        return awaitsNoTimeout ? HaltKind.Finalization : HaltKind.FinalizationMayResume;
     }
 
     private static RunHalt Of(RunStall stall, HaltKind kind, bool isInWindow) =>
@@ -115,6 +118,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     {
         if (halt.Stage is not StalledStage.Finalization) return KindOf(halt);
         double earliest = halt.Simulated.From!.Value.TotalSeconds - StageProgress.Tolerance.TotalSeconds;
+        // The suppressor is the part of a consensus node that detects two conflicting seals.
         bool hasFork = halt.Run.Starts.SelectMany(start => start.Detections)
             .Any(found => found.By == Detector.Suppressor && found.AtSeconds >= earliest);
         if (hasFork) return HaltKind.ExecutionFork;
@@ -142,7 +146,8 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     {
         // The enum has finalization before sealing, which cannot advance without it.
         RunStall[] ongoing = [.. RunStalls.FindAll(run)
-            .Where(stall => stall.CanHalt && Lasts(stall.Simulated.During, at, default)).OrderBy(stall => stall.Stage)];
+            .Where(stall => stall.CanHalt && Lasts(stall.Simulated.During, at, age: default))
+            .OrderBy(stall => stall.Stage)];
         if (Array.Find(ongoing, stall => Lasts(stall.Simulated.During, at, RunStalls.ShortestHalt)) is { } old)
             return old;
         if (OngoingStalls(run.Upgrade!, "execution", at) is not [var unexecuted]) return null;
@@ -155,7 +160,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 
     /// <summary>Whether a stall is ongoing at a time, and older than an age.</summary>
     private static bool Lasts(Outage? stall, SimTime at, SimDuration age) =>
-        stall is { } during && during.From + age < at && !(during.Until <= at);
+        stall is { } during && during.From + age < at && (during.Until is null || during.Until > at);
 }
 
 /// <summary>Stalls longer than <see cref="StageProgress.Tolerance"/> of finalization, execution or sealing.</summary>
@@ -173,5 +178,6 @@ internal sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resum
     }
 
     internal static Outage[] In(StageTimeline run, DivergenceWindow window) => [.. Outage.Union(run.Standstills)
-        .Where(stall => stall.From + StageProgress.Tolerance < window.Until && !(stall.Until < window.From))];
+        .Where(stall => stall.From + StageProgress.Tolerance < window.Until)
+        .Where(stall => stall.Until is null || stall.Until >= window.From)];
 }

@@ -103,7 +103,8 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
 
         Estimate? Compute(double[] values) => metric.Unit is "share" && ceiling > 0 && metric != WindowMetrics.HaltRisk
             ? ClusteredRate.OfShares(values, max) is { } rate ? rate with { IsRange = true } : null
-            : values.Any(double.IsInfinity) ? new Estimate(0, 0, double.PositiveInfinity, metric.Unit, values.Length)
+            : values.Any(double.IsInfinity) ? new Estimate(Value: 0, Low: 0, double.PositiveInfinity, metric.Unit,
+                values.Length)
             : CensoredMean.Compute(values, 0, values.Append(ceiling).Max(), metric.Unit);
     }
 

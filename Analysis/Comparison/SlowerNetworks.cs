@@ -49,7 +49,7 @@ internal static class SlowerNetworks
     /// <summary>Networks of different sizes have no pairs of runs, so their medians are compared.</summary>
     private static bool FallsWithSize(StudyComparison study, ComparedMetric latency)
     {
-        if (study.Committees is [] || study.Find(Runtime) is not { } runtime) return false;
+        if (!study.VariesNodeCounts || study.Find(Runtime) is not { } runtime) return false;
         return study.Study.Sets.Any(set => study.Study.Sets.Any(other =>
             study.Criteria.DifferOnlyInEnvironment(set, other)
             && Exceeds(runtime, set, other) && Exceeds(latency, other, set)));

@@ -198,6 +198,8 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
         Study.Sets.All(set => Criteria.ArePaired(set, Study.Sets[0])) ? [] :
         [.. Study.Sets.Join(Criteria.Committees, set => set, size => size.Set, (_, size) => size)];
 
+    internal bool VariesNodeCounts => Committees.Count > 0;
+
     /// <summary>The condition under which this study's own runs were simulated.</summary>
     public string Condition { get; init; } = VariantComparison.BaseCase;
 
@@ -326,7 +328,7 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
             criteria.ArePaired(set.Name, against.Name) && !set.Escapes(metric.Metric) && !against.Escapes(metric.Metric)
             && !AreUnranked(set, against, metric.Metric) && !UnequalDisturbances.Dilute(metric.Metric, set, against)
                 ? Differences.Of(set, against, set.CommonSeeds(against), metric.Metric, criteria.MarginOf(metric))
-                : new Differences(null, null, 0, null, "")).ToArray()),
+                : new Differences(Typical: null, Sample: null, Unpaired: 0, Margin: null, Fingerprint: "")).ToArray()),
     ];
 
     private static HypothesisFamily Joined(IEnumerable<Differences[][]> metrics, int decisive) =>

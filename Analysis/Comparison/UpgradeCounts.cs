@@ -30,7 +30,7 @@ internal static class UpgradeCounts
         IReadOnlyList<(CensoredValue Value, double Worst)> runs, MetricDefinition metric, int nodes, bool isZero)
     {
         if (runs.Count == 0) return null;
-        if (isZero) return new Estimate(0, 0, 0, metric.Unit, runs.Count) { IsRange = true };
+        if (isZero) return new Estimate(Value: 0, Low: 0, High: 0, metric.Unit, runs.Count) { IsRange = true };
         double[] observed = [.. runs.Select(run => run.Value.Value)], worst = [.. runs.Select(run => run.Worst)];
         int censored = runs.Count(run => run.Value.Censoring is not CensoringKind.None);
         Estimate mean = Interval(observed, metric, nodes);

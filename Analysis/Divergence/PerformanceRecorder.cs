@@ -97,7 +97,8 @@ internal sealed class PerformanceRecorder(RunSpec run)
         open.IsAwaited[node.Index] = false;
         if (2 * open.Weight <= open.TotalWeight) return;
         pending.Remove(block.Id);
-        if (hasBegun) Add(at, new PerformanceBin(1, (at - open.Published).Nanoseconds / 1_000, 0, 0, at));
+        if (hasBegun) Add(at, new PerformanceBin(Timed: 1, (at - open.Published).Nanoseconds / 1_000, Finalized: 0,
+            SealingLag: 0, at));
     }
 
     /// <summary>The index of an instant's bin, which is added if necessary.</summary>

@@ -82,7 +82,7 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
         double? usual = phases.Before is null ? null : Sums(phases.Before).Mean(measure);
         CensoredValue? before = usual is null ? null : Mean(measure, phases.Before, usual);
         CensoredValue? during = Mean(measure, phases.During, usual), after = Mean(measure, phases.After, usual);
-        if (during is not { } mean) return new PhaseValues(measure, before, null, null, after);
+        if (during is not { } mean) return new PhaseValues(measure, before, During: null, Peak: null, after);
         double peak = Math.Max(mean.Value, sliding.Max(sums => sums.Mean(measure)) ?? 0);
         CensoringKind censoring = Mean(measure, phases.During! with { Until = endSecond }, usual)?.Censoring
             ?? mean.Censoring;

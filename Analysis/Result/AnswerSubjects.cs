@@ -9,7 +9,7 @@ internal static class AnswerSubjects
     public static AnswerSubject Classify(ScenarioResult result) => result switch
     {
         { RareCause: not null } => AnswerSubject.RareCause,
-        { Limitations: not null } => AnswerSubject.Orderings,
+        { IsOrderingStudy: true } => AnswerSubject.Orderings,
         { Map: not null } => AnswerSubject.Map,
         { Tune: not null } => AnswerSubject.Tune,
         { Sensitivity: not null } => AnswerSubject.Sensitivity,

@@ -76,9 +76,9 @@ internal static class StratifiedShare
     {
         (int events, int runs) = (stratum.Events, stratum.Runs);
         double runsErrorShare = strata == 1 ? 1 : 1 - WeightsErrorShare;
-        Estimate weight = strata == 1 ? new Estimate(1, 1, 1, "share", schedules)
+        Estimate weight = strata == 1 ? new Estimate(Value: 1, Low: 1, High: 1, "share", schedules)
             : Proportion.Exact(stratum.Schedules, schedules, Tail * WeightsErrorShare / strata);
-        if (runs == 0) return new Estimate(0, 0, weight.High, "share", 0);
+        if (runs == 0) return new Estimate(Value: 0, Low: 0, weight.High, "share", N: 0);
 
         double low = Proportion.Exact(events, runs, lowTail * runsErrorShare).Low;
         double high = Proportion.Exact(events + stratum.Unknown, runs, highTail * runsErrorShare).High;

@@ -138,11 +138,12 @@ internal static class BriefVerb
                 Inventory.Read(list, parsed.GetRequiredValue(to), regions, parsed.GetValue(from)),
                 StrategyOf(parsed.GetRequiredValue(strategy)), WindowOf(parsed.GetRequiredValue(window)),
                 Clock.Read(at.Name, parsed.GetValue(at)), null, ProfileOf(parsed.GetRequiredValue(profile)),
-                (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), 1, 1000, 10));
+                (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), min: 1, max: 1000, otherwise: 10));
             if (parsed.GetValue(height) is { } text)
             {
                 if (request.Strategy is not ByHeight) throw new ScenarioException("--height requires --strategy hcu");
-                request = request with { Height = CommandLine.Number("--height", text, 1, long.MaxValue, 0) };
+                request = request with { Height = CommandLine.Number("--height", text, min: 1, long.MaxValue,
+                    otherwise: 0) };
             }
 
             if (parsed.GetValue(affected) is { } share)
@@ -226,7 +227,7 @@ internal static class BriefVerb
     {
         if (request.Strategy is not ByProtocolVersion)
             throw new ScenarioException("--protocol-version requires --strategy protocol-version");
-        long version = CommandLine.Number("--protocol-version", text, 1, int.MaxValue, 0);
+        long version = CommandLine.Number("--protocol-version", text, min: 1, int.MaxValue, otherwise: 0);
         if (request.Versions?.Protocol is not { } current || (ulong)version == current + 1) return version;
         throw new ScenarioException(FormattableString.Invariant(
             $"--protocol-version: the snapshot has version {current}, so nodes would ignore {version}, which does not ")

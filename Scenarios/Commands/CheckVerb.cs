@@ -49,7 +49,7 @@ internal static class CheckVerb
         {
             RunOptions options = simulation.Parse(parsed, parsed.GetRequiredValue(file), filters.Read(parsed));
             CheckOptions check = new(Reason(parsed.GetValue(accept)),
-                (int)CommandLine.Number("--new-seeds", parsed.GetValue(seeds), 0, 999, 0),
+                (int)CommandLine.Number("--new-seeds", parsed.GetValue(seeds), min: 0, max: 999, otherwise: 0),
                 parsed.GetValue(budget) is { } most ? BudgetOf(most) : null,
                 parsed.GetValue(night) is { } date ? DateOf(date) : DateOnly.FromDateTime(DateTime.UtcNow));
             return Interruption.Guard(error, cancel =>

@@ -62,7 +62,7 @@ internal static partial class CompletionVerb
             string wanted = parsed.GetRequiredValue(shell);
             if (wanted is Ask && parsed.GetValue(requested) is [var point, var line])
             {
-                int position = (int)CommandLine.Number("completion ask", point, 0, line.Length, 0);
+                int position = (int)CommandLine.Number("completion ask", point, min: 0, line.Length, otherwise: 0);
                 // Skip the program name, which may be any path.
                 int name = line.IndexOf(' ') + 1;
                 foreach (string word in WordsFor(root, line[name..], position - name)) output.Write(word + "\n");

@@ -81,7 +81,8 @@ internal static class ExportVerb
             DateTime begin = Clock.Read(at.Name, parsed.GetValue(at)) ?? DefaultStart;
             string results = parsed.GetRequiredValue(simulation.Results);
             ExportCommand Load() => new(
-                new RunOptions(scenarios, filters.Read(parsed), results, 1, false, true), target, output, error);
+                new RunOptions(scenarios, filters.Read(parsed), results, Workers: 1, IsFresh: false,
+                    ChecksInvariants: true), target, output, error);
             ExportCommand command = build is null ? Load() : StoredReading.ReadAs(build, Load);
             if (wanted is not Parquet)
             {

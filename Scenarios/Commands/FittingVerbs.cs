@@ -55,7 +55,8 @@ internal static class FittingVerbs
                 new Selection(null, null, null));
             using Interruption interruption = new();
             return new FitCommand(data, ProfileOf(parsed.GetRequiredValue(profile)),
-                (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), 2, 100, 4), options, output, error, columns)
+                (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), min: 2, max: 100, otherwise: 4), options,
+                output, error, columns)
             {
                 KnownFlags = parsed.GetValue(flags),
                 KnownGains = parsed.GetValue(gains),
@@ -106,7 +107,8 @@ internal static class FittingVerbs
             string named = ProfileName.IsPath(given) ? Path.GetRelativePath(folder, given).Replace('\\', '/') : given;
             using Interruption interruption = new();
             string command = CommandLine.AsTyped(parsed);
-            int times = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), 1, 1000, other is null ? 3 : 8);
+            int times = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), min: 1, max: 1000,
+                other is null ? 3 : 8);
             return new ReliveCommand(data, (named, ProfileOf(given)), other, times, options, output, error, columns)
                 .Run(command, interruption.Token);
         });

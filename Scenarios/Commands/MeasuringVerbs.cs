@@ -63,8 +63,8 @@ internal static class MeasuringVerbs
             RunOptions options = simulation.Parse(parsed, parsed.GetRequiredValue(file), filters.Read(parsed));
             using Interruption interruption = new();
             return new AuditCommand(options,
-                (int)CommandLine.Number("--studies", parsed.GetValue(studies), 1, 100_000, 200),
-                (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), 5, 10_000, 60),
+                (int)CommandLine.Number("--studies", parsed.GetValue(studies), min: 1, max: 100_000, otherwise: 200),
+                (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), min: 5, max: 10_000, otherwise: 60),
                 output, error, columns).Run(interruption.Token);
         });
         return verb;
@@ -146,7 +146,8 @@ internal static class MeasuringVerbs
         verb.SetAction(parsed => Interruption.Guard(error, cancel => new ValidateCommand(
             PublishedFigures.All, output, StagesTo(error, columns)).Run(
             parsed.GetValue(only), PageOf(parsed.GetValue(page)),
-            (int)CommandLine.Number("--workers", parsed.GetValue(workers), 1, 1024, Environment.ProcessorCount),
+            (int)CommandLine.Number("--workers", parsed.GetValue(workers), min: 1, max: 1024,
+                Environment.ProcessorCount),
             cancel)));
         return verb;
     }

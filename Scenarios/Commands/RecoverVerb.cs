@@ -93,7 +93,7 @@ internal static class RecoverVerb
                 Duration = DurationOf(parsed.GetValue(duration)),
                 ViewTime = ViewTimeOf(parsed.GetValue(rate)),
                 AfterStaking = (ulong?)Whole(after, 1),
-                Seeds = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), 1, 1000, 3),
+                Seeds = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), min: 1, max: 1000, otherwise: 3),
             }.ToRequest();
             RunOptions options = simulation.Parse(parsed, "recover.yaml", new Selection(null, null, null)) with
             {
@@ -104,7 +104,8 @@ internal static class RecoverVerb
             return new RecoverCommand(request, options, output, error, columns).Run(command, interruption.Token);
 
             long? Whole(Option<string?> option, long min) =>
-                parsed.GetValue(option) is { } text ? CommandLine.Number(option.Name, text, min, MaxViews, 0) : null;
+                parsed.GetValue(option) is { } text ? CommandLine.Number(option.Name, text, min, MaxViews,
+                    otherwise: 0) : null;
 
             long? Seconds(Option<string?> option) =>
                 (long?)(Clock.Read(option.Name, parsed.GetValue(option)) - DateTime.UnixEpoch)?.TotalSeconds;

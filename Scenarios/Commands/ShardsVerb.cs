@@ -45,12 +45,13 @@ internal static class ShardsVerb
                 throw new ScenarioException($"shards: unknown action '{wanted}'; {Suggestions.Allowed(wanted, Words)}");
             RunOptions options = simulation.Read(parsed, filters);
             ShardedStudy study = new(options, parsed.GetValue(parts) is { } count
-                ? (int)CommandLine.Number(parts.Name, count, 1, Shard.Max, 0)
+                ? (int)CommandLine.Number(parts.Name, count, min: 1, Shard.Max, otherwise: 0)
                 : null);
             if (wanted is Missing) return new ShardsCommand(options, study, output, error).Missing();
             if (wanted is Verify)
             {
-                int sampleSize = (int)CommandLine.Number(runs.Name, parsed.GetValue(runs), 1, int.MaxValue, 20);
+                int sampleSize = (int)CommandLine.Number(runs.Name, parsed.GetValue(runs), min: 1, int.MaxValue,
+                    otherwise: 20);
                 return Interruption.Guard(error, cancel =>
                     new ShardsCommand(options, study, output, error).Verify(sampleSize, cancel));
             }

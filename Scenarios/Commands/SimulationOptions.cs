@@ -46,7 +46,7 @@ internal sealed record SimulationOptions
 
     public RunOptions Parse(ParseResult parsed, string file, Selection selection) => new(file, selection,
         parsed.GetRequiredValue(Results),
-        (int)CommandLine.Number("--workers", parsed.GetValue(Workers), 1, 1024, Environment.ProcessorCount),
+        (int)CommandLine.Number("--workers", parsed.GetValue(Workers), min: 1, max: 1024, Environment.ProcessorCount),
         parsed.GetValue(Fresh), !parsed.GetValue(Unwatched), EngineOf(parsed.GetValue(Engine)),
         parsed.GetValue(Figures))
     { IsShort = parsed.CommandResult.Command.Options.Contains(Details) && !parsed.GetValue(Details) };
@@ -101,11 +101,11 @@ internal sealed record SelectionOptions
     {
         string? seed = parsed.GetValue(Seed);
         return new Selection(parsed.GetValue(Scenario), parsed.GetValue(Set),
-            seed is null ? null : (ulong)CommandLine.Number("--seed", seed, 0, long.MaxValue, 0))
+            seed is null ? null : (ulong)CommandLine.Number("--seed", seed, min: 0, long.MaxValue, otherwise: 0))
         {
             Tag = parsed.GetValue(Tag),
             Seeds = parsed.GetValue(Seeds) is { } count
-                ? (int)CommandLine.Number(Seeds.Name, count, 1, SeedsFormat.Max, 0)
+                ? (int)CommandLine.Number(Seeds.Name, count, min: 1, SeedsFormat.Max, otherwise: 0)
                 : null,
         };
     }

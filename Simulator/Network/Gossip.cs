@@ -89,6 +89,8 @@ internal sealed class Gossip
         mesh.Advance(now);
 
         ulong randomKey = Mix64.Then(message.RandomKey, peers.Keys[from]);
+        // A further call for the same publication reuses its routes. A new one is pushed along the mesh's edges. A
+        // refused one reaches nobody, and is marked as recovered so that no recovery is tried below.
         if (last.Query.Mesh != mesh || last.Query.RandomKey != randomKey || last.At != at)
         {
             RouteQuery query = new(mesh, mesh.PositionOf(from), sending.OnTheWire.Nanoseconds, sending.FreeFrom(at),
@@ -104,6 +106,8 @@ internal sealed class Gossip
                 report(from, new Notice.MeshSplit(Channels.NameOf(channel)));
         }
 
+        // Members that the push missed get the message later, mostly after an IHAVE announcement. Those routes are
+        // computed only once a target needs them.
         if (!last.IsRecovered && last.Published.Routes.MissesSome && Misses(last.Published, targets))
         {
             Route[] storage = ReusesArrays(channel) ? topic.Recovered : new Route[mesh.Members.Length];
@@ -154,9 +158,12 @@ internal sealed class Gossip
         return repair.Repair(outdated, storage ?? [.. outdated.All]);
     }
 
-    /// <summary>Only the main chain's timeout objects keep their routes beyond the next publication.</summary>
+    /// <summary>Whether the next publication may overwrite a channel's routes. It must not on the main chain's
+    /// channel, whose timeout objects keep theirs.</summary>
     private bool ReusesArrays(Channel channel) => repair is not null && channel != Channel.ConsensusCommittee;
 
+    /// <summary>Advances the meshes to the current period, which is a span in which no link fault or pause begins or
+    /// ends.</summary>
     private void EnterPeriodOf(SimTime now)
     {
         while (peers.PeriodEnd <= now)

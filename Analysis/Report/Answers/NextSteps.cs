@@ -14,7 +14,8 @@ internal static class NextSteps
     {
         AnswerContext context = answer.Context;
         IEnumerable<ScenarioResult> levels =
-            result is { Decides: [_, ..], HasDefaultMetric: false, Committees: null, Arms: [], Curve: { } curve }
+            result is { Decides: [_, ..], HasDefaultMetric: false, Curve: { } curve }
+                and { VariesNodeCounts: false, IsArmStudy: false }
                 ? curve.Levels.Select(level => level.Result)
                 : [];
 
@@ -42,7 +43,7 @@ internal static class NextSteps
         {
             yield return ToDecide(open.Reported, open.Seeds);
         }
-        else if (result is { HasOnlySets: true, Arms: [], Decision.Gains: [var gain, ..] }
+        else if (result is { HasOnlySets: true, IsArmStudy: false, Decision.Gains: [var gain, ..] }
             && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
             && !NoVerdict.IsOnlyBound(result, result.Decision, gain.Set))
         {

@@ -67,7 +67,7 @@ internal static class TopicCatalogue
         { JudgesMetrics: false } => null,
         { Sets.Count: 1 } => SingleSetText.Describe(result),
         { Decision: null } or { Unchanged.NoSetCanDiffer: true } => null,
-        _ when result.Arms is not [] && SweepTrend.HasLines(result) => new CurveText(result).OfStudy(),
+        _ when result.IsArmStudy && SweepTrend.HasLines(result) => new CurveText(result).OfStudy(),
         _ => DecisionText.Describe(result, marked),
     };
 

@@ -56,7 +56,7 @@ internal sealed class BlockChoice(ScenarioResult result)
     /// <summary>The base case's first metrics, which begin with the largest differences.</summary>
     public IEnumerable<BlockSubject> Headlines()
     {
-        if (result.Arms.Count > 0) return [];
+        if (result.IsArmStudy) return [];
         return result.Estimates.Select(estimate => estimate.Metric).Distinct().Where(metric => !RunPeriods.Has(metric))
             .Take(ResultTables.MaxRows).Select(metric => new BlockSubject(metric, result.Conditions[0]));
     }

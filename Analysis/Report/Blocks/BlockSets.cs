@@ -61,7 +61,7 @@ internal sealed class BlockSets(ScenarioResult result)
         if (SweptKey is not null && result.LevelsOf(set).FirstOrDefault() is { } level) return SweepLabels.Brief(level);
         IEnumerable<string> series = result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series);
         if (LevelsIn(set).Any()) return string.Join(", ", series.Concat(LevelsIn(set).Select(SweepLabels.Brief)));
-        if (result.Arms is [] && !result.LevelsOf(set).Any() && PrintedRates.ArmOf(result, set, null) is { } arm)
+        if (!result.IsArmStudy && !result.LevelsOf(set).Any() && PrintedRates.ArmOf(result, set, null) is { } arm)
             return arm.Name;
         return SweepLabels.InFull(result, set);
     }
@@ -79,7 +79,7 @@ internal sealed class BlockSets(ScenarioResult result)
     /// <summary>The levels that label a point of a curve. Empty for a set that users choose among, which keeps its
     /// name.</summary>
     private IEnumerable<FactorLevel> LevelsIn(string set) =>
-        result is { Curve: null, Committees: null } ? [] : result.LevelsOf(set);
+        result is { Curve: null, VariesNodeCounts: false } ? [] : result.LevelsOf(set);
 
     /// <summary>Explains the proposal of a search, or a set that is named after a strategy of flow-go.</summary>
     private string? Meaning(string set)

@@ -166,7 +166,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     {
         if (result.Sets.Count == 1) return "the base case";
         if (result.Curve is { Levels: [_, ..] }) return "the first set at each level";
-        return result.Committees is null ? sets.Name(result.Sets[0]) : SweepLabels.InFull(result, result.Sets[0]);
+        return result.VariesNodeCounts ? SweepLabels.InFull(result, result.Sets[0]) : sets.Name(result.Sets[0]);
     }
 
     private IEnumerable<string> MethodNotes(ResultBlock[] blocks)
@@ -180,7 +180,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         bool hasWaits = metrics.Any(metric => metric.StartsWith("wait-to-", StringComparison.Ordinal));
         if (hasWaits && metrics.Any(ClientLatencies.Has) && !ResultTables.IsAboutTransactions(result))
             yield return ResultTables.TwoClocks;
-        if (result is { Limits.Count: > 0, Arms: [] }) yield return LimitText.Rule(result);
+        if (result is { Limits.Count: > 0, IsArmStudy: false }) yield return LimitText.Rule(result);
     }
 
     private static string[] MetricsOf(ResultBlock[] blocks) => [.. blocks.Select(block => block.Rows[0].Key!.Metric)];

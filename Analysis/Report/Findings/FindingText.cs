@@ -43,7 +43,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
 
     /// <summary>The occurrence's set name; null if the result has only one set.</summary>
     public static string? NameOf(ScenarioResult result, Occurrence occurrence) =>
-        result.Sets.Count > 1 && ((result.Arms.Count == 0 ? occurrence.Name : null) ?? occurrence.Scope.Set) is { } set
+        result.Sets.Count > 1 && ((result.IsArmStudy ? null : occurrence.Name) ?? occurrence.Scope.Set) is { } set
             ? SweepLabels.InFull(result, set)
             : null;
 

@@ -30,7 +30,7 @@ internal static class LateFindings
         if (result.KeyMetrics.Contains(metric)) return metric;
         // The table on new consensus rules has the halts of whole runs.
         if (rule.Rank is not OutcomeRank.Halt || result.Subject is AnswerSubject.Rules) return null;
-        return result.Subject.IsUpgrade() || result is not { Arms: [], RareCause: null } ? metric : null;
+        return result.Subject.IsUpgrade() || result is not { IsArmStudy: false, RareCause: null } ? metric : null;
     }
 
     private static IEnumerable<Occurrence> ByMetric(Occurrence whole, string metric)

@@ -7,14 +7,16 @@ namespace FlowSim.Analysis.Report;
 /// the sets that are orderings of one mechanism, or grid cells with the same runs.</summary>
 internal static class ProblemScopes
 {
+    /// <summary>Returns the regrouped findings, and the result with its sets and samples merged likewise.</summary>
     public static (ScenarioResult, FindingGroup[]) Group(ScenarioResult result, IEnumerable<FindingGroup> findings)
     {
         FindingGroup[] all = [.. findings.SelectMany(finding => LateFindings.Split(result, BySet(result, finding)))];
 
         // Each ordering is only one of a mechanism's runs.
-        if (result.Limitations is { } table)
-            return Regrouped(result, all, set => table.MechanismOf.GetValueOrDefault(set, set));
-        if (result is not { PlannedSubject: AnswerSubject.Scores, Divergence: { } rates }) return (result, all);
+        if (result.Limitations is { } orderings)
+            return Regrouped(result, all, set => orderings.MechanismOf.GetValueOrDefault(set, set));
+        bool isGrid = result.PlannedSubject is AnswerSubject.Scores;
+        if (!isGrid || result.Divergence is not { } rates) return (result, all);
 
         // A grid's cells that share their runs have one arm.
         var names = rates.Arms.ToLookup(arm => arm.Set, arm => arm.Name);
@@ -32,8 +34,9 @@ internal static class ProblemScopes
 
     private static IEnumerable<Occurrence> Split(ScenarioResult result, Occurrence pooled)
     {
-        if (pooled.Scope.Set is not null || pooled.Affected.Length != pooled.Evidence.Runs || pooled.Affected is [])
-            return [pooled];
+        // Only the keys of the affected runs tell their sets, so every run that the evidence counts needs one.
+        bool namesAllRuns = pooled.Affected is not [] && pooled.Affected.Length == pooled.Evidence.Runs;
+        if (pooled.Scope.Set is not null || !namesAllRuns) return [pooled];
         var labels = result.Samples.ToLookup(sample => sample.Runs[0].Key.Set, sample => sample.Scope.Set);
         var sets = pooled.Affected.ToLookup(run => labels[run.Set].FirstOrDefault() ?? run.Set);
         return
@@ -48,11 +51,13 @@ internal static class ProblemScopes
                 {
                     Runs = set.Count(),
                     OfRuns = set.Union(runs.Select(run => run.Key)).Count(),
+                    // The earliest onset is known only for all sets together.
                     FirstSeconds = sets.Count == 1 ? pooled.Evidence.FirstSeconds : null,
                 },
                 Runs = [.. runs.Where(run => set.Contains(run.Key))],
                 Affected = [.. set],
                 Unmeasured = pooled.Unmeasured is null ? null : set.First(),
+                // A detail that goes with a count over several sets does not describe one of them.
                 Detail = sets.Count > 1 && pooled.Evidence.Count is not null ? null : pooled.Detail,
             };
     }
@@ -71,14 +76,14 @@ internal static class ProblemScopes
         };
         return (merged, [.. findings.Select(finding => !finding.CountsRuns ? finding : finding with
         {
-            Occurrences = [.. finding.Occurrences.Where(occurrence => IsKept(occurrence.Scope)).Select(Moved)],
+            Occurrences = [.. finding.Occurrences.Where(occurrence => IsKept(occurrence.Scope)).Select(InGroup)],
         })]);
 
         bool IsKept(FindingScope scope) => Regroup(scope).Set is not null;
 
         FindingScope Regroup(FindingScope scope) => scope with { Set = nameOf(scope.Set!) };
 
-        Occurrence Moved(Occurrence occurrence) => occurrence with
+        Occurrence InGroup(Occurrence occurrence) => occurrence with
         {
             Scope = Regroup(occurrence.Scope),
             Evidence =

@@ -28,7 +28,7 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
         select (point.Level, run);
 
     /// <summary>The length with which the runs would show the first problem; null if they are long enough.</summary>
-    public double? NeededSeconds() => result is not { Curve: not null, Arms: [] } ? null : Unjudged
+    public double? NeededSeconds() => result is not { Curve: not null, IsArmStudy: false } ? null : Unjudged
         .SelectMany(
             entry => new[] { 2 * entry.Run.Periods?.End.TotalSeconds, AmpleViews * entry.Run[ViewTimes.Mean.Name] })
         .Max();

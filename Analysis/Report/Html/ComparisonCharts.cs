@@ -195,7 +195,7 @@ internal sealed record ConditionChart(string Scenario, IReadOnlyList<string> Con
     /// <summary>The chart with "not tested" instead of the values of each set that overrides a condition.</summary>
     internal ConditionChart With(ScenarioResult result)
     {
-        ConditionPoint untested = new(ContrastText.NotTested, null, "", 0, MayBeChance: false);
+        ConditionPoint untested = new(ContrastText.NotTested, Value: null, Cost: "", Share: 0, MayBeChance: false);
         return this with
         { Metrics = [.. Metrics.Select(metric => metric with { Sets = [.. metric.Sets.Select(MarkUntested)] })] };
 

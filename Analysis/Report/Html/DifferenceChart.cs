@@ -10,7 +10,7 @@ internal static class DifferenceChart
     /// <param name="name">The tab label.</param>
     public static Intervals? Build(ScenarioResult result, string name, IEnumerable<string> metrics)
     {
-        if (result.Sets.Count < 2 || result.Committees is not null || result.Curve is not null) return null;
+        if (result.Sets.Count < 2 || result.VariesNodeCounts || result.Curve is not null) return null;
         Facet[] facets = [.. metrics.SelectMany(metric => FacetsOf(result, metric))];
         Series[] series = [.. result.Sets.Select(set => Series.OfSet(result, set, Series.LabelOf(result, set)))];
         string title = $"{(series is [_, var only] ? only.Name : "Each set")} minus {series[0].Name}, paired by seed";

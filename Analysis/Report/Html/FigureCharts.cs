@@ -27,7 +27,7 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
     /// <summary>A chart for each metric of a sweep; none without one.</summary>
     public Curves[] Sweep => field ??= HasSets ? SweepCurves.Build(result, comparison, SweptMetrics()) : [];
 
-    public Distribution? Latency => HasSets && result.Arms is [] ? Sets.Latency : null;
+    public Distribution? Latency => HasSets && !result.IsArmStudy ? Sets.Latency : null;
 
     public IEnumerable<Chart?> All => [.. Sweep, Values, .. DecidingTradeOffs, Rates?.Headline, Latency];
 
@@ -49,7 +49,7 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
     private Intervals? ValuesOfResults()
     {
         if (!HasSets) return null;
-        if (result.Arms is []) return Sets.Values;
+        if (!result.IsArmStudy) return Sets.Values;
         bool areDefaults = StudyMetrics.SequenceEqual(WindowMetrics.Primary) || !StudyMetrics.Any();
         return areDefaults ? null : new ValueCharts(result, comparison).Values(StudyMetrics);
     }
@@ -58,9 +58,9 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
     {
         IEnumerable<string> limited = comparison?.Shortlist?.Limits.Where(setLimit => !setLimit.Limit.IsOnSymptoms())
             .Select(setLimit => setLimit.Limit.Metric.Name) ?? result.Limits.Select(limit => limit.Metric);
-        if (result is { Curve: not null, Arms: [] })
+        if (result is { Curve: not null, IsArmStudy: false })
             return SweepCurve.ByPeriod(result, SweepCurve.MetricsOf(result)).Concat(limited);
-        if (result.Arms is [])
+        if (!result.IsArmStudy)
         {
             return result.Decides.Concat(limited)
                 .DefaultIfEmpty(result.DifferingMetrics().FirstOrDefault(ArrivalObserver.FinalP50.Name))

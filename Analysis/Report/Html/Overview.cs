@@ -125,12 +125,12 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             AnswerSubject.Scores => From(scores),
             AnswerSubject.Impact => From(rates!.Impact),
             AnswerSubject.Price => new ArmOverview(result).OfPrice(figures),
-            AnswerSubject.Liveness when result.Arms.Count > 0 => new ArmOverview(result).OfLiveness(figures),
+            AnswerSubject.Liveness when result.IsArmStudy => new ArmOverview(result).OfLiveness(figures),
             AnswerSubject.Risk or AnswerSubject.Rules or AnswerSubject.Liveness => Risks(result, rates!, figures),
             _ => Compared(result, figures, pictures),
         };
         // Each of these has a tab, unless the overview shows it already.
-        Chart?[] others = [.. figures.All, rates?.Chart, rates?.Impact, result.Limitations is null ? scores : null];
+        Chart?[] others = [.. figures.All, rates?.Chart, rates?.Impact, result.IsOrderingStudy ? null : scores];
         overview = ChangeChart.AddedTo(overview.WithRisk(result), result).WithLag(result);
         Chart[] charts = [.. overview.Charts.Select(figures.PageOf).Distinct()];
         IEnumerable<Chart> more = overview.More.Concat(others.OfType<Chart>()).Select(figures.PageOf);
@@ -146,8 +146,8 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     /// <summary>Adds the cards of the set that <c>watch</c> edits. Stratified seeds and orderings get none.</summary>
     public Overview About(string set, ScenarioResult result, StudyComparison comparison)
     {
-        if (result is not { Runs: > 0, RareCause: null, Limitations: null, Map: null }) return this;
-        return WithCards(result, result.Arms.Count > 0
+        if (result is not { Runs: > 0, RareCause: null, IsOrderingStudy: false, Map: null }) return this;
+        return WithCards(result, result.IsArmStudy
             ? new ArmOverview(result).Cards(set)
             : new SetOverview(result, comparison).Cards(set));
     }
@@ -165,7 +165,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
                 .Select(entry => $"{NameOf(entry.Card.Set!)}: {entry.Symptoms}").Distinct()],
         };
 
-        string NameOf(string set) => result.Arms.Count > 0 ? ArmLabels.ArmOf(result, set).Label : set;
+        string NameOf(string set) => result.IsArmStudy ? ArmLabels.ArmOf(result, set).Label : set;
 
         // What a condition does to every set counts against none.
         bool Counts(ScopedSymptom symptom) => symptom.Scope.Condition is null || !result.AllSetsHave(symptom);
@@ -199,8 +199,8 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     private static Overview Risks(ScenarioResult result, DivergenceOverview rates, FigureCharts figures)
     {
         if (ArmOverview.Applies(result)) return new ArmOverview(result).Build(figures);
-        if (!rates.IsZeroByConstruction) return From(result.Arms is [] ? null : figures.Values, rates.Headline);
-        if (result.Arms.Count > 0) return new ArmOverview(result).OfPrice(figures);
+        if (!rates.IsZeroByConstruction) return From(result.IsArmStudy ? figures.Values : null, rates.Headline);
+        if (result.IsArmStudy) return new ArmOverview(result).OfPrice(figures);
         return result.Estimates.Count > 0 ? figures.Sets.Whole(lanes: null, figures.Sweep) : From();
     }
 

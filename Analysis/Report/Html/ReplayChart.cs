@@ -201,7 +201,8 @@ internal sealed record DrawnProcess(int Image, double From, double? Until, strin
             (double at, bool isUp) = (state.At / 1e3, !state.Flags.HasFlag(NodeFlags.Offline));
             bool wasUp = all is [.., { Until: null }];
             if (isUp == wasUp) continue;
-            if (isUp) all.Add(new DrawnProcess(0, at, null, "", "", at, [], []));
+            if (isUp) all.Add(new DrawnProcess(Image: 0, at, Until: null, Came: "", Ended: "", at, Wrong: [],
+                Found: []));
             else all[^1] = all[^1] with { Until = at };
         }
 

@@ -17,7 +17,7 @@ internal sealed record RunPicture(TimeChart Progress) : Chart
         double end = played.End.TotalSeconds;
         List<TimeLine> lines = [Heights("finalized", Pen.NewImage, timeline.Finalized, 0, end)];
         if (played.HasPipeline) lines.Add(Heights("sealed", Pen.Sealed, timeline.Sealed, 0, end));
-        TimeChart progress = new("", "block height", 0, end, lines)
+        TimeChart progress = new(Name: "", "block height", From: 0, end, lines)
         {
             TimeAxis = TimeChart.TimeAxisFor(isCompressed: played.Clock is not null),
             Strips = StripsOf(played),

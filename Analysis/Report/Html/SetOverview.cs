@@ -84,7 +84,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
             _ when hasHalt =>
                 [lanes, Values, Differences, limits, latency],
             { Sets.Count: 1 } => [Values, limits, Stages(), latency],
-            _ when result.Committees is not null || result.Limits.Any(limit => limit.State is not LimitState.Met) =>
+            _ when result.VariesNodeCounts || result.Limits.Any(limit => limit.State is not LimitState.Met) =>
                 [Values, limits, Differences, latency],
             { Sets.Count: <= MaxCurves } when isAboutFinality && latency is not null =>
                 [latency, Differences, Values, limits],

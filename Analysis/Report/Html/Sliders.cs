@@ -44,7 +44,7 @@ internal sealed record Sliders : Chart
     {
         SetOverview sets = new(result, comparison);
         HashSet<string> measured = new(result.Sets);
-        string? subject = result is { Arms: [], Sets: [_, ..] } ? sets.Subject : null;
+        string? subject = result is { IsArmStudy: false, Sets: [_, ..] } ? sets.Subject : null;
         return this with
         {
             Points = [.. Points.Select(point => point with
@@ -55,7 +55,7 @@ internal sealed record Sliders : Chart
                 point.Sets.Contains(subject))),
         };
 
-        Overview At(string[] pointSets) => result.Arms.Count > 0 ? new ArmOverview(result).At(pointSets)
+        Overview At(string[] pointSets) => result.IsArmStudy ? new ArmOverview(result).At(pointSets)
             : Overview.From(sets.LatencyOf(pointSets[0])).WithCards(result,
                 sets.Cards(pointSets[0])
                     .Select(number => number with { Label = MetricFormatter.Capitalized(number.Parts![0]) }));

@@ -52,10 +52,10 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 
     private static SweepCurves? FromSweep(ScenarioResult result)
     {
-        StudyArm[] arms = result.Arms is [] ? SweepLabels.Arms(result)
+        StudyArm[] arms = !result.IsArmStudy ? SweepLabels.Arms(result)
             : [.. result.Arms.Where(arm => arm.Factors.Count > 0 && result.Sets.Any(set => set == arm.Set))
                 .Select(AxisFirst)];
-        if (arms.Length < (result.Arms is [] ? 2 : 1)) return null;
+        if (arms.Length < (result.IsArmStudy ? 1 : 2)) return null;
         return new(result, [.. arms.OrderBy(arm => arm.Factors[0].Value ?? double.PositiveInfinity)]);
 
         StudyArm AxisFirst(StudyArm arm)
@@ -80,7 +80,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         string factor = MetricFormatter.InLowerCase(arms[0].Factors[0].Label);
         var panels = arms.GroupBy(arm => arm.Panel).ToArray();
         var drawn = panels.Intersect(panels.OrderBy(panel => !panel.Any(arm => arm.Set == result.Lowest?.Cell.Set))
-            .Take(result.Arms is [] ? MaxPanels : panels.Length)).ToArray();
+            .Take(result.IsArmStudy ? panels.Length : MaxPanels)).ToArray();
         string part = drawn.Length < panels.Length
             ? FormattableString.Invariant($"; {drawn.Length} of {panels.Length} panels")
             : "";

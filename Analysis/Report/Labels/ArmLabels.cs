@@ -35,7 +35,7 @@ internal sealed class ArmLabels
     /// is no such set, or the report's conclusion compares no sets.
     /// </summary>
     public ScenarioResult? Marked() =>
-        result is { Sets.Count: > 1, Estimates.Count: > 0, Tune: null, Committees: null }
+        result is { Sets.Count: > 1, Estimates.Count: > 0, Tune: null, VariesNodeCounts: false }
             && !result.Sets.All(result.IsInFlowGo)
             ? new ArmLabels(result, marks: true).Labelled()
             : null;

@@ -17,9 +17,9 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     public static CurveLine[] SelectReported(ScenarioResult result)
     {
         if (!LatencySubject.DescribesSets(result)) return [];
-        if (result is not { Curve: null, Committees: null }) return All(result);
+        if (result is not { Curve: null, VariesNodeCounts: false }) return All(result);
         if (NumericFactor(result) is not { } axis) return [];
-        return result.Arms is [] ? Along(result, axis) : All(result);
+        return result.IsArmStudy ? All(result) : Along(result, axis);
     }
 
     /// <summary>The only factor that varies, if at least two of its levels are numbers; otherwise null.</summary>

@@ -13,7 +13,8 @@ internal static class LoadText
 
     /// <summary>Whether the load is the question: the file has steps of load, and names no metric.</summary>
     public static bool IsRequested(ScenarioResult result) =>
-        result is { Subject: AnswerSubject.Metrics, PrimaryMetrics: [], Committees: null, Conditions.Count: <= 1 }
+        result is { Subject: AnswerSubject.Metrics, PrimaryMetrics: [], Conditions.Count: <= 1 }
+        && !result.VariesNodeCounts
         && result.Samples.Any(sample => sample.Runs.Any(run => run.Health?.Load is not null));
 
     /// <summary>A sentence on the peak lag, the recovery and the losses; null if no lag was measured.</summary>

@@ -30,7 +30,7 @@ internal static class ReportedMetrics
     public static string[] Related(ScenarioResult result, string[] requested)
     {
         IEnumerable<string> key = result.KeyMetrics.Select(PeriodMetrics.Plain);
-        if (result.Arms.Count > 0) return [.. key.Union(DefaultInUpgrades)];
+        if (result.IsArmStudy) return [.. key.Union(DefaultInUpgrades)];
         return [.. key.Union(LatenciesBeside(requested).Intersect(EstimatedMetrics(result)))];
     }
 
@@ -38,7 +38,7 @@ internal static class ReportedMetrics
     public static string[] Causes(ScenarioResult result, string[] shown)
     {
         bool hasFinality = shown.Any(metric => metric.Contains("finality-p"));
-        if (!hasFinality && result is not { Curve: not null, Arms: [] }) return [];
+        if (!hasFinality && result is not { Curve: not null, IsArmStudy: false }) return [];
         IEnumerable<string> measured = result.Causes.Where(metricEstimate => metricEstimate.Estimate is not null)
             .Select(estimate => estimate.Metric);
         return [.. ClientLatencies.BesideFinality.Select(metric => metric.Name).Intersect(measured).Except(shown)];
@@ -126,8 +126,9 @@ internal static class ReportedMetrics
     /// </summary>
     public static IEnumerable<string> OfCurve(ScenarioResult result)
     {
-        if (result is { Curve: null, Arms: [] }) return result.Decides.DefaultIfEmpty(ArrivalObserver.FinalP50.Name);
-        if (result.Arms is []) return SweepCurve.MetricsOf(result);
+        if (result is { Curve: null, IsArmStudy: false })
+            return result.Decides.DefaultIfEmpty(ArrivalObserver.FinalP50.Name);
+        if (!result.IsArmStudy) return SweepCurve.MetricsOf(result);
         if (AnswerSubjects.HasNoRisk(result)) return OfPrice(result).Take(1);
         if (!RankingLeaders.CountsRuns(result)) return result.Decides;
         return result.Decides.Prepend(CountedRate.DivergedRuns.Metric).Distinct();

@@ -11,7 +11,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
 {
     private readonly ResultCells cells = new(result);
 
-    private readonly string shownMetric = result.Arms is [] ? metric : ExposureValues.ForDisplay(result, metric);
+    private readonly string shownMetric = result.IsArmStudy ? ExposureValues.ForDisplay(result, metric) : metric;
 
     /// <summary>Null where the levels are not compared with each other.</summary>
     private readonly SweepTrend? trend = result is { Curve: null, Arms.Count: > 0 } ? new(result, metric) : null;

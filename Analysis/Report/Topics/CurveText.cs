@@ -115,7 +115,7 @@ internal sealed class CurveText(ScenarioResult result)
     private string? PairingNote(SweepCurve curve)
     {
         const string ByLevel = "Each level is tested by itself, and a paired change is from its first set.";
-        if (curve.Levels is []) return result.Committees is null ? $"A paired change is from {result.Sets[0]}." : null;
+        if (curve.Levels is []) return result.VariesNodeCounts ? null : $"A paired change is from {result.Sets[0]}.";
         if (result is { PrimaryMetrics.Count: > 0, HasDefaultMetric: false }) return ByLevel;
         return $"{ByLevel} Sets are ranked by {ArrivalObserver.FinalP50.Name}, because the scenario has no 'decides'.";
     }

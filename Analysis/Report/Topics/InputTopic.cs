@@ -5,6 +5,8 @@ using static FlowSim.Analysis.Report.Strings;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Summarizes <c>flowsim sensitivity</c> for an upgrade study's inputs.</summary>
+/// <remarks>A variant changes one input. Its divergence is either estimated from operator schedules, without runs, or
+/// simulated. This topic describes the estimates.</remarks>
 internal static class InputTopic
 {
     private const string OneAtATime = "Estimates vary one input at a time, and ignore halts.";
@@ -14,21 +16,21 @@ internal static class InputTopic
     {
         if (result.Sensitivity?.Inputs is not { } inputs) return null;
         ScheduleEstimate[] ranked = [.. result.ScheduleEstimates?.Where(estimate => estimate.Inputs.Count > 0) ?? []];
-        RichText[] deciding = [.. ranked.Select(estimate => EstimateTopic.Deciding(estimate)
+        RichText[] influences = [.. ranked.Select(estimate => EstimateTopic.Deciding(estimate)
             ?? Say($"No input moves the estimated divergence of {estimate.Set}, "
                 + $"{EstimateText.Percent(estimate.Share)}."))];
         string[] reversals = [.. inputs.Reversals.GroupBy(reversal => reversal.Set).Select(Reversal)];
-        RichText[] lines = inputs.Estimated.Count > 0 && result.Sets.Count > 1 && reversals.Length == 0
-            ? [.. deciding, "No estimated variant reverses a verdict on divergence."]
-            : [.. deciding, .. reversals];
+        RichText[] comparisons = inputs.Estimated.Count > 0 && result.Sets.Count > 1 && reversals.Length == 0
+            ? ["No estimated variant reverses a verdict on divergence."]
+            : [.. reversals];
         bool isVerdict = result.Runs == 0 || Leads(result);
         return new AnswerContent
         {
-            Verdict = isVerdict ? lines : [],
+            Verdict = isVerdict ? influences.Concat(comparisons) : [],
             Size = result.Runs == 0 ? $"{Count(result.Nodes, "node")}, estimates without runs" : null,
-            // Results has the estimates only if they lead.
-            Details = isVerdict ? [] : deciding,
-            Reasons = isVerdict ? [] : lines.Skip(deciding.Length),
+            // If the simulated variants give the verdict, the estimates only support it, and get no key table.
+            Details = isVerdict ? [] : influences,
+            Reasons = isVerdict ? [] : comparisons,
             Tables = [.. ranked.Select(EstimateTopic.Table)],
             Key = !isVerdict ? null : ranked.Length > 1 ? EstimateTopic.TableOfAll(ranked)
                 : ranked.Select(EstimateTopic.Table).FirstOrDefault(),
@@ -39,8 +41,9 @@ internal static class InputTopic
         };
     }
 
-    /// <summary>Whether the estimates answer the question, as the simulated variants do not cover their inputs. A halt
-    /// or a reversed verdict in those variants matters more.</summary>
+    /// <summary>Whether the estimates give the answer's verdict. They do if some variants were estimated, and there are
+    /// sets to compare, reversals or ranked inputs. A halt, or a verdict that a simulated variant reverses, comes
+    /// first.</summary>
     public static bool Leads(ScenarioResult result) =>
         result.Sensitivity is { Inputs: { Estimated.Count: > 0 } inputs } varied
         && (result.Sets.Count > 1 || inputs.Reversals.Count > 0

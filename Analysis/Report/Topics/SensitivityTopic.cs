@@ -32,7 +32,7 @@ internal static class SensitivityTopic
             Assumptions = NotVaried(sensitivity.NotVaried, sensitivity.Unfit),
             Notes =
             [
-                (result.Arms.Count > 0 ? "Shift: the mean of the per-seed changes from the assumed model."
+                (result.IsArmStudy ? "Shift: the mean of the per-seed changes from the assumed model."
                     : "Shift: the median of the per-seed changes from the assumed model, which need not equal the "
                         + "change of the medians.")
                     + " Only the base case is run; 'flowsim robustness' adds the conditions.",

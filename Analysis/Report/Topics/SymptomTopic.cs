@@ -35,7 +35,7 @@ internal static class SymptomTopic
             is not { Key: var key }) return null;
         const string Caveat =
             "Compression understates timeout back-off and overlapping downtimes, so real stalls may be much longer.";
-        return result.Arms.Count == 0 ? Caveat
+        return !result.IsArmStudy ? Caveat
             : $"{Caveat} To measure them, write 'time-compression: 1' under 'upgrade-study'. That is slow, so run it "
                 + $"with --scenario {Quote.Argument(key.Scenario)} --set {Quote.Argument(key.Set)} "
                 + FormattableString.Invariant($"--seed {key.Seed}");

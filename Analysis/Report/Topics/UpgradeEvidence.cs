@@ -35,8 +35,8 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
             return common with { Tables = [DivergenceTable.Build(rates)], Notes = [.. Limits(rates)] };
 
         bool isCompared = result is not { Decision: null, Curve: null };
-        SweepTable? sweep = isCompared && result.Arms is not [] && SweepTrend.HasLines(result) ? new(result) : null;
-        bool hasKinds = result.Arms is [] || (isCompared ? ComparesStrategies : result.Conditions.Count == 1);
+        SweepTable? sweep = isCompared && result.IsArmStudy && SweepTrend.HasLines(result) ? new(result) : null;
+        bool hasKinds = !result.IsArmStudy || (isCompared ? ComparesStrategies : result.Conditions.Count == 1);
         string sets = Invariant($"{result.Sets.Count} {(ComparesStrategies ? "strategies" : "sets")}")
             + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "");
         return common + new AnswerContent

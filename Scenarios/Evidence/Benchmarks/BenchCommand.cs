@@ -138,7 +138,8 @@ internal sealed record BenchPlan(
 
     /// <summary>The smoke test: takes seconds, and says little about speed.</summary>
     public static readonly BenchPlan Quick = new(
-        [16, 32, 64], [16, 32], [16], 2, 5_000, 20, 100, 100, 100_000, 10, 2, ["compare.yaml"], AnswerSeeds: 1);
+        [16, 32, 64], [16, 32], [16], Repeats: 2, Messages: 5_000, MinViews: 20, MemoryViews: 100, WeekViews: 100,
+        HoldEvents: 100_000, RolesViews: 10, Rounds: 2, ["compare.yaml"], AnswerSeeds: 1);
 
     /// <summary>Repeats of the five-role, end-to-end and upgrade runs.</summary>
     public int LongRepeats => RepeatsOfLongRuns ?? Repeats;

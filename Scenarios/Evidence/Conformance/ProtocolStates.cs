@@ -125,7 +125,8 @@ internal sealed class VersionReplications(VersionSupport support) : IRecordings
 
     private void CompareReplica(JsonElement testCase, Comparison comparison)
     {
-        var from = new KeyValueSnapshot(testCase.Unsigned("from"), null, RecordedProtocol.EndlessEpoch, 200, 100);
+        var from = new KeyValueSnapshot(testCase.Unsigned("from"), Upgrade: null, RecordedProtocol.EndlessEpoch,
+            EpochExtensionViewCount: 200, FinalizationSafetyThreshold: 100);
         string result = "ok";
         ulong version = 0;
         try

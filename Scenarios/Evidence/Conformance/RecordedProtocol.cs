@@ -9,7 +9,8 @@ internal static class RecordedProtocol
 
     /// <summary>An epoch state whose deadlines never arrive.</summary>
     public static readonly EpochState EndlessEpoch = new(null, EpochEntry.Of(new ServiceEvent.EpochSetup(
-        0, new EpochViews(new View(0), Never, Never, Never, Never), [], [], [], 0, 0)), null, IsFallback: false);
+        Counter: 0, new EpochViews(new View(0), Never, Never, Never, Never), Participants: [], Clusters: [],
+        RandomSource: [], TargetDurationSeconds: 0, TargetEndTimeSeconds: 0)), null, IsFallback: false);
 
     /// <summary>A fault, as the recording names it.</summary>
     public static string Spelled(ProtocolStateFault fault) => Lower(fault.ToString());

@@ -31,7 +31,8 @@ internal static class IdealNetwork
         Nodes =
         [
             .. Enumerable.Range(1, nodes)
-                .Select(i => new NodeSpec($"consensus-{i:D3}", Role.Consensus, 100, 0, $"consensus-{i:D3}")),
+                .Select(i => new NodeSpec($"consensus-{i:D3}", Role.Consensus, Weight: 100, Region: 0,
+                    $"consensus-{i:D3}")),
         ],
         Network = Network(0, NoTime),
         Processing = new ProcessingSpec

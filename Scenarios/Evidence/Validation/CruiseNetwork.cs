@@ -170,23 +170,27 @@ internal sealed class CruiseDisturbance : IPublishedFigures
                 + "show its default controller";
         ErrorCurve curve = CruiseNetwork.Run(CruiseNetwork.Build(7, 1, 200, ki), Stretches, 0);
         yield return ValidationResult.Exact(
-            new Target($"030-peak-KI{set}", $"largest error, KI {set}, s", Figure030, 1.49, 0.05), curve.Max(From, To))
+            new Target($"030-peak-KI{set}", $"largest error, KI {set}, s", Figure030, Expected: 1.49, Margin: 0.05),
+            curve.Max(From, To))
             .NotIndependent(WhyPeak);
         yield return ValidationResult.Exact(
-            new Target($"030-undershoot-KI{set}", $"smallest error, KI {set}, s", Figure030, -0.58, 0.06),
+            new Target($"030-undershoot-KI{set}", $"smallest error, KI {set}, s", Figure030, Expected: -0.58,
+                Margin: 0.06),
             curve.Min(From, To), why);
     }
 
     private static IEnumerable<ValidationResult> CompareWithNoise(Swing[] swings)
     {
-        yield return ValidationResult.Of(new Target("028-peak", "largest error, s", Figure028, 1.5, 0.2),
+        yield return ValidationResult.Of(new Target("028-peak", "largest error, s", Figure028, Expected: 1.5,
+            Margin: 0.2),
             [.. swings.Select(run => run.Peak)],
             "noise raises the peak, and the published plot does not state its noise level").NotIndependent(WhyPeak);
         yield return ValidationResult.Of(
-            new Target("028-undershoot", "smallest error after it, s", Figure028, -0.6, 0.2),
+            new Target("028-undershoot", "smallest error after it, s", Figure028, Expected: -0.6, Margin: 0.2),
             [.. swings.Select(run => run.Undershoot)]);
         yield return ValidationResult.Of(
-            new Target("028-steady", "share of views 100 to 390 with an error beyond 0.2 s", Figure028, 0, 0.1),
+            new Target("028-steady", "share of views 100 to 390 with an error beyond 0.2 s", Figure028, Expected: 0,
+                Margin: 0.1),
             [.. swings.Select(run => run.Unsteady)]);
     }
 

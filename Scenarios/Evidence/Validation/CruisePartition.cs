@@ -64,16 +64,18 @@ internal sealed class CruisePartition : IPublishedFigures
         string why = (ki < 0.1 ? "" : "the plot used KI 0.06, while flow-go's default is 0.6; ")
             + "the published plot shows one run, and failed views make runs differ by many seconds";
         yield return ValidationResult.Of(
-            new Target($"000-peak-KI{set}", $"largest error, KI {set}, s", Source, 100, 5, 1),
+            new Target($"000-peak-KI{set}", $"largest error, KI {set}, s", Source, Expected: 100, Margin: 5,
+                Decimals: 1),
             [.. rebounds.Select(run => run.Peak)],
             "the published plot starts with zero error; here nodes are offline from the start, so there is an error "
             + "before the stall, and both the stalled view and the next one fail");
         ValidationResult crossing = ValidationResult.Of(
             new Target($"000-crossing-KI{set}", $"view in which the error crosses zero, KI {set}", Source,
-                PublishedCrossing, 50, 0), [.. rebounds.Select(run => run.Crossing)]);
+                PublishedCrossing, Margin: 50, Decimals: 0), [.. rebounds.Select(run => run.Crossing)]);
         yield return crossing.AsFit("the number of offline nodes is fitted on the published crossing");
         yield return ValidationResult.Of(
-            new Target($"000-undershoot-KI{set}", $"smallest error after it, KI {set}, s", Source, -9, 3, 1),
+            new Target($"000-undershoot-KI{set}", $"smallest error after it, KI {set}, s", Source, Expected: -9,
+                Margin: 3, Decimals: 1),
             [.. rebounds.Select(run => run.Undershoot)], why);
     }
 

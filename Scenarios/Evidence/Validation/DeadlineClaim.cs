@@ -72,7 +72,8 @@ internal sealed class DeadlineClaim : IPublishedFigures
         string percent = row.Percent.ToString(CultureInfo.InvariantCulture);
         return ValidationResult.OfShare(
             new Target($"deadline-{row.How.Replace(' ', '-')}-{percent}",
-                $"share of epochs on time with {percent} % {row.How}", Source, 1, 0.2, 2), row.OnTime, row.Runs);
+                $"share of epochs on time with {percent} % {row.How}", Source, Expected: 1, Margin: 0.2, Decimals: 2),
+                row.OnTime, row.Runs);
     }
 
     private static string Answer(List<string> answers) =>

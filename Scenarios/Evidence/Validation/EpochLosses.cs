@@ -40,21 +40,24 @@ internal sealed class EpochLosses : IPublishedFigures
         return new FamilyResult(
         [
             ValidationResult.Of(
-                new Target("lost-views", "views without a block per 1000, epochs' median", Source, 1.64, 1.4, 2),
+                new Target("lost-views", "views without a block per 1000, epochs' median", Source, Expected: 1.64,
+                    Margin: 1.4, Decimals: 2),
                 ValuesOf(healthy, FinalizedChain.LostViews))
                 .AsUnlike("this run has no outages, which is the default, and a real network always has some")
                 .About(failed, "without outages"),
             ValidationResult.Of(
-                new Target("lost-views-ordinary", "the same with ordinary outages", Source, 1.64, 0.3, 2),
+                new Target("lost-views-ordinary", "the same with ordinary outages", Source, Expected: 1.64, Margin: 0.3,
+                    Decimals: 2),
                 ValuesOf(ordinary, FinalizedChain.LostViews)).AsFit("the outage rate is fitted on this value")
                 .About(failed, "with ordinary outages"),
             ValidationResult.Of(
                 new Target("march-2025-blocks", "blocks per second while an operator's nodes were offline",
-                March, 1, 0.05), ValuesOf(tenOffline, BlockRate.Rate))
+                March, Expected: 1, Margin: 0.05), ValuesOf(tenOffline, BlockRate.Rate))
                 .AsFit("the number of offline nodes is not published; 10 of 94 is fitted on this value")
                 .About(new MeasuredQuantity(March, "block rate")),
             ValidationResult.Of(
-                new Target("march-2025-view-time", "mean view time in that period, s", March, 0.8, 0.001, 4),
+                new Target("march-2025-view-time", "mean view time in that period, s", March, Expected: 0.8,
+                    Margin: 0.001, Decimals: 4),
                 ValuesOf(tenOffline, ViewTimes.Mean)).About(new MeasuredQuantity(March, "view time")),
         ], Table(healthy, ordinary, tenOffline));
     }

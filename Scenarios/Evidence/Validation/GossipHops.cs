@@ -53,13 +53,15 @@ internal sealed class GossipHops : IPublishedFigures
         return new FamilyResult(
         [
             ValidationResult.Of(new Target("hops-95-last", "last delivery hop, 95 nodes, mean over senders", Whiteblock,
-                4, 0.5, 2), [.. lastHops.Select(senders => senders.Average())]).AsUnlike(Sparse).About(LastHop, "mean"),
+                Expected: 4, Margin: 0.5, Decimals: 2),
+                [.. lastHops.Select(senders => senders.Average())]).AsUnlike(Sparse).About(LastHop, "mean"),
             ValidationResult.Of(
                 new Target("hops-95-last-4", "share of senders whose last delivery hop is 4", Whiteblock,
-                0.95, 0.05), [.. lastHops.Select(senders => Share(senders, 4))]).AsUnlike(Sparse)
+                Expected: 0.95, Margin: 0.05), [.. lastHops.Select(senders => Share(senders, 4))]).AsUnlike(Sparse)
                 .About(LastHop, "share of 4"),
             ValidationResult.Of(
-                new Target("mesh-degree-1000", "mean mesh degree, 1,000 nodes", "Waku, 2023", 6.129, 0.31, 2),
+                new Target("mesh-degree-1000", "mean mesh degree, 1,000 nodes", "Waku, 2023", Expected: 6.129,
+                    Margin: 0.31, Decimals: 2),
                 [.. wakuMeshes.Select(mesh => mesh.Degree)]).AsUnlike(WhyOutbound).About(Degree),
             .. WakuShares.Select(step => ValidationResult.Of(
                 new Target(FormattableString.Invariant($"hops-1000-{step.Hops}"),

@@ -85,7 +85,8 @@ internal sealed class JolteonLatency : IPublishedFigures
 
         void Add(string id, string what, string source, double seconds, double margin, Func<double[]> runs,
             Func<ValidationResult, ValidationResult> classify) =>
-            findings.Add(() => classify(ValidationResult.Of(new Target(id, what, source, seconds, margin, 4), runs())));
+            findings.Add(() => classify(ValidationResult.Of(new Target(id, what, source, seconds, margin, Decimals: 4),
+                runs())));
     }
 
     private const string FitOfRelease =

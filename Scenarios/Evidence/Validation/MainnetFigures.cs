@@ -58,22 +58,27 @@ internal sealed class MainnetFigures : IPublishedFigures
     {
         ValidationResult[] findings =
         [
-            ValidationResult.Of(new Target("runtime-2024", "protocol runtime, s", Source, 0.218, 0.011),
+            ValidationResult.Of(new Target("runtime-2024", "protocol runtime, s", Source, Expected: 0.218,
+                Margin: 0.011),
                 ValuesOf(now, PublicationDelays.ProtocolRuntime)).AsFit(Fitted).About(Runtime, "2024"),
             ValidationResult.Of(new Target("runtime-before-february-2024",
-                "the same with the former signature library, s", "derived", 0.53, 0.027),
+                "the same with the former signature library, s", "derived", Expected: 0.53, Margin: 0.027),
                 ValuesOf(slowSignatures, PublicationDelays.ProtocolRuntime)).AsFit(Fitted)
                 .About(Runtime, "January 2024"),
             ValidationResult.Of(
                 new Target("runtime-2023", "protocol runtime in April and May 2023, 122 nodes, s", Source,
-                0.827, 0.041), ValuesOf(april2023, PublicationDelays.ProtocolRuntime), Why2023).About(Runtime, "2023"),
+                Expected: 0.827, Margin: 0.041), ValuesOf(april2023, PublicationDelays.ProtocolRuntime),
+                Why2023).About(Runtime, "2023"),
             ValidationResult.Of(new Target("finality-gain",
                 "reduction of median finalization time from τ0 1,250 to 800 ms, share", Source,
-                0.36, 0.03), Reduction(before, now), WhyGain) with { Against = ReferenceKind.Authors },
-            ValidationResult.Of(new Target("finality-gain-KI0.06", "the same with KI 0.06, share", Source, 0.36, 0.03),
+                Expected: 0.36, Margin: 0.03), Reduction(before, now),
+                WhyGain) with { Against = ReferenceKind.Authors },
+            ValidationResult.Of(new Target("finality-gain-KI0.06", "the same with KI 0.06, share", Source,
+                Expected: 0.36, Margin: 0.03),
                 lowKiReduction) with { Against = ReferenceKind.Authors },
             ValidationResult.Of(new Target("finality-gain-mean",
-                "reduction of mean time to first finalization, with the default KI, share", Source, 0.36, 0.03),
+                "reduction of mean time to first finalization, with the default KI, share", Source, Expected: 0.36,
+                Margin: 0.03),
                 Reduction(before, now, FinalityTimes.FirstMean)) with { Against = ReferenceKind.Authors },
         ];
         return new FamilyResult(findings, Predictions(predicted, now));

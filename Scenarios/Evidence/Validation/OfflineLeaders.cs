@@ -65,7 +65,7 @@ internal sealed class OfflineLeaders : IPublishedFigures
         string row = $"LDR-{kind}-flow-cc-{p}";
         double expected = ClosedForms.Value(row);
         var target = new Target(row, $"{what}, {p} offline", "closed form", expected,
-            Math.Max(MinMargin, margin * expected), 4);
+            Math.Max(MinMargin, margin * expected), Decimals: 4);
         return ValidationResult.Of(target, [.. runs]);
     }
 

@@ -91,7 +91,7 @@ internal sealed class PauseBacktest : IPublishedFigures
     private static ValidationResult CreateResult(Fit fit) => ValidationResult.OfShare(
         new Target($"backtest-{fit.Name}", $"recorded pauses inside the 80 % interval; fitted: {fit.Fitted}",
             string.Create(CultureInfo.InvariantCulture, $"agendas of onflow/flow, {fit.Booked.Updates.Count} updates"),
-            NominalCoverage, Margin, 2), fit.CountCovered(fit.Booked), fit.Booked.Updates.Count,
+            NominalCoverage, Margin, Decimals: 2), fit.CountCovered(fit.Booked), fit.Booked.Updates.Count,
         fit.Explanation).About(new MeasuredQuantity("mainnet", "coverage of predicted HCU pauses"), fit.Name);
 
     /// <summary>Shifts the pauses by a constant to a given median.</summary>

@@ -92,11 +92,11 @@ internal sealed class TransactionLatency : IPublishedFigures
         ];
         findings.Add(ValidationResult.Of(new Target("tx-finality-gain",
             "reduction of time to finality from τ0 1,250 to 800 ms, share; projected 15 to 18 %",
-            WorkingGroup, 0.165, 0.015),
+            WorkingGroup, Expected: 0.165, Margin: 0.015),
             Reduction(before, current, PipelineMetrics.TimeToFinality[1])) with
         { Against = ReferenceKind.Authors });
         findings.Add(ValidationResult.Of(new Target("tx-consensus-finality-gain",
-            "reduction of block finalization time in the same runs, share", WorkingGroup, 0.36, 0.03),
+            "reduction of block finalization time in the same runs, share", WorkingGroup, Expected: 0.36, Margin: 0.03),
             Reduction(before, current, FinalityTimes.P50),
             "see finality-gain: the default KI of 0.6 oscillates at 800 ms") with
         { Against = ReferenceKind.Authors });

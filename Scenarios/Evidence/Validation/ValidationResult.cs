@@ -39,7 +39,7 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
     public static ValidationResult Of(Target target, double[] runs, string explanation = "")
     {
         Estimate estimate = Estimate.OfMean(runs, "")
-            ?? new Estimate(double.NaN, double.NaN, double.NaN, "", 0);
+            ?? new Estimate(double.NaN, double.NaN, double.NaN, Unit: "", N: 0);
         return new ValidationResult(target, estimate, VerdictOf(target, runs, estimate), explanation);
     }
 
@@ -97,7 +97,7 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
     public static ValidationResult Exact(Target target, double value, string explanation = "")
     {
         bool isWithin = Math.Abs(value - target.Expected) <= target.Margin;
-        return new ValidationResult(target, new Estimate(value, double.NaN, double.NaN, "", 1),
+        return new ValidationResult(target, new Estimate(value, double.NaN, double.NaN, Unit: "", N: 1),
             isWithin ? FigureVerdict.Agrees : FigureVerdict.Differs, explanation);
     }
 

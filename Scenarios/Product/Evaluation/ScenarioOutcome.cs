@@ -95,7 +95,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
     public bool HasVariants => Command is ReportingCommands.Sensitivity or ReportingCommands.Robustness;
 
     public bool HasRunsFile =>
-        Runs.Count > 0 && !HasVariants && (Command is ReportingCommands.Run || Result.Arms.Count > 0);
+        Runs.Count > 0 && !HasVariants && (Command is ReportingCommands.Run || Result.IsArmStudy);
 }
 
 /// <summary>Writes outcomes in one format.</summary>

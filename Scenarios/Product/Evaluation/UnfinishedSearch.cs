@@ -119,7 +119,7 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
     /// <summary>The faults that begin after a study's window has closed.</summary>
     private IEnumerable<(string Text, double? Needed)> UncountedFaults(PlannedRun run, RunRecord record)
     {
-        if (Scenario.Arms.Count == 0) yield break;
+        if (!Scenario.IsArmStudy) yield break;
         WrittenFault[] late =
             [.. run.EffectiveScenario.Faults.Where(fault =>
                 fault.During.From > Window.Until && CutShort.Met(fault, record))];

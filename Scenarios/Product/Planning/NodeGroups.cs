@@ -126,7 +126,8 @@ internal sealed class NodeGroups
                 (rollout, other) => rollout.Plan.From == other.Plan.From || rollout.Image.Text == other.Image.Text),
             .. Among(acts, act => act.Nodes, (act, other) => act.At == other.At),
             .. acts.Where(act => act.From is not null && act.Nodes.Group?.Text == group)
-                .Select(clone => new WrittenSelector(clone.From!.At, [clone.From], null, null, null, null, null)),
+                .Select(clone => new WrittenSelector(clone.From!.At, [clone.From], Role: null, Region: null,
+                    Operator: null, Count: null, SharePerMillion: null)),
         ];
 
         IEnumerable<WrittenSelector> Among<T>(IEnumerable<T> all, Func<T, WrittenSelector?> selector,

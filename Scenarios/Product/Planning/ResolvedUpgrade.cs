@@ -192,7 +192,8 @@ internal sealed class ResolvedUpgrade(
         .Where(node => step.Role is null || nodes[node].Role == step.Role));
 
     private int? FindSourceNode(WrittenAct entry) => entry.From is { } name
-        ? selection.Resolve(new WrittenSelector(name.At, [name], null, null, null, null, null), "").Members[0]
+        ? selection.Resolve(new WrittenSelector(name.At, [name], Role: null, Region: null, Operator: null, Count: null,
+            SharePerMillion: null), "").Members[0]
         : null;
 
     private NodeSet Choose(WrittenSelector? selector, string what)

@@ -88,7 +88,7 @@ internal static class RunLimits
             long rankings = (scenario.Limits.Count > 0 ? ranked : scenario.Criteria.Decides.Count)
                 + (scenario.Variant is null ? (long)ranked * scenario.Conditions.Count : 0);
             Validate(scenario.Name, rankings * sets * (sets - 1) / 2, Invariant($"comparisons of its {sets:N0} sets"),
-                scenario.Criteria.Committees.Count > 0 ? PairBytes / 2 : PairBytes, memory ?? Memory,
+                scenario.Criteria.VariesNodeCounts ? PairBytes / 2 : PairBytes, memory ?? Memory,
                 "'decides', 'limits' and 'conditions' compare every two sets, so sweep fewer values or leave them out");
         }
     }

@@ -29,6 +29,7 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
 
     private const double LongestCatchUpSeconds = 600;
 
+    /// <summary>The middle of the range of random draws, at which a distribution yields its median.</summary>
     private const ulong MedianDraw = 1UL << 63;
 
     private readonly RunSpec spec = run.Spec;
@@ -53,20 +54,23 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
     public SimTime Estimate(SimTime stepsEnd)
     {
         SimTime? restarted = EndOfRestarts(stepsEnd);
-        SimTime changed = LiveChanges.Append(restarted ?? SimTime.Zero).Max(), caughtUp = SimTime.Zero;
+        SimTime lastChange = LiveChanges.Append(restarted ?? SimTime.Zero).Max(), caughtUp = SimTime.Zero;
         double fastest = FastestViewSeconds();
+        // The epoch drifts if cruise control cannot make views shorter than the target, or cannot make them longer.
         bool mayDrift = fastest >= TargetSeconds
             || Settings.Any(parameters => parameters.CruiseControl.MaxViewDuration.TotalSeconds <= TargetSeconds);
         SimDuration quiet = Seconds((QuietViews + (mayDrift ? ViewsToShowDrift : 0)) * TargetSeconds);
         foreach ((Window during, double lostSeconds) in Delays(restarted).OrderBy(entry => entry.During.From))
         {
             // The drift can be judged before this delay begins, and a later fault does not change that verdict.
-            if (during.From >= SimTime.Max(changed, caughtUp) + quiet) break;
+            if (during.From >= SimTime.Max(lastChange, caughtUp) + quiet) break;
+            // Each fast view gains its difference from the target, so catching up takes lostSeconds / that difference
+            // views. An epoch that drifts may never catch up, and gets the longer quiet period instead.
             double catchUp = mayDrift ? 0 : lostSeconds * fastest / (TargetSeconds - fastest);
             caughtUp = SimTime.Max(caughtUp, during.Until) + Seconds(Math.Min(catchUp, LongestCatchUpSeconds));
         }
 
-        return SimTime.Max(changed, caughtUp) + quiet;
+        return SimTime.Max(lastChange, caughtUp) + quiet;
     }
 
     private static bool IsLasting(Window fault) => fault.Until - fault.From >= TemporaryDisturbances.Lasting;
@@ -98,6 +102,7 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
         if (restarted is not { } back) yield break;
         // In turn or at once, all leaders together are offline for one downtime, and each of their views times out.
         SimDuration downtime = new(spec.Upgrade!.Operators.DowntimeOf(Role.Consensus).Value(MedianDraw));
+        // The time is already lost when the last node is back, so this period has no length.
         yield return (new Window(back, back), downtime.TotalSeconds * Math.Max(1, TimeoutSeconds / TargetSeconds));
     }
 

@@ -26,17 +26,25 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
             && candidate.NameInFile == scenario.Name
             && scenario.Conditions.Concat(scenario.Challenge).Contains(candidate.Variant));
         return new StoredDesign(
-            scenario.Strata is { BySeed: var screened } ? [.. scenario.Seeds.Where(screened.ContainsKey)]
-                : scenario.HasAddedSeeds ? [.. scenario.Seeds.Except(file.MoreSeeds)] : null,
-            scenario.DivergenceWindow is { } window ? Period.Of(window) : null,
-            runs.All(run => run.Spec.Upgrade is null) ? [] :
+            Seeds: ChooseSeeds(file, scenario),
+            Window: scenario.DivergenceWindow is { } window ? Period.Of(window) : null,
+            Derived: runs.All(run => run.Spec.Upgrade is null) ? [] :
             [
                 Period.Of(PlannedWindow.Compute(runs)),
                 Period.Of(PlannedWindow.Compute([.. runs, .. variants.SelectMany(Plan.OnePerSet)])),
             ],
-            scenario.StudyActivation?.Nanoseconds,
-            scenario.Compression is { } time ? new Clock(time.Factor, time.ShortensDowntimes, time.ExceedsRule) : null,
-            [.. scenario.StudyAssumptions], scenario.Strata is { } strata ? Sample.Of(strata) : null);
+            Activation: scenario.StudyActivation?.Nanoseconds,
+            Compression: scenario.Compression is { } time
+                ? new Clock(time.Factor, time.ShortensDowntimes, time.ExceedsRule) : null,
+            Assumptions: [.. scenario.StudyAssumptions],
+            Strata: scenario.Strata is { } strata ? Sample.Of(strata) : null);
+    }
+
+    /// <summary>The seeds that the planner chose; null if it took those in the file.</summary>
+    private static ulong[]? ChooseSeeds(ScenarioFile file, Scenario scenario)
+    {
+        if (scenario.Strata is { BySeed: var screened }) return [.. scenario.Seeds.Where(screened.ContainsKey)];
+        return scenario.HasAddedSeeds ? [.. scenario.Seeds.Except(file.MoreSeeds)] : null;
     }
 
     /// <summary>Replaces this build's decisions with the stored ones.</summary>
@@ -65,12 +73,15 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
     /// <summary>A divergence window, in simulated nanoseconds.</summary>
     internal sealed record Period(long From, long Until, ulong? LastHeight)
     {
+        /// <inheritdoc cref="DivergenceWindow.Overtime"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public Period? Overtime { get; init; }
 
+        /// <inheritdoc cref="DivergenceWindow.BugMemory"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public ulong BugMemory { get; init; }
 
+        /// <inheritdoc cref="DivergenceWindow.Pause"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public long Pause { get; init; }
 
@@ -93,10 +104,13 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
 
     internal sealed record Clock(int Factor, bool ShortensDowntimes, bool ExceedsRule);
 
-    /// <summary>A stratum. Its weight is stored as a count of schedules, which is equal on all platforms.</summary>
+    /// <summary>A stratum and its seeds. Its weight is stored as the number of screened operator schedules that fall
+    /// into it, which is equal on all platforms.</summary>
     internal sealed record Part(Stratum Stratum, NodeRange? LostNodes, int Schedules, ulong[] Seeds);
 
-    /// <summary>The stored form of <see cref="SeedStrata"/>.</summary>
+    /// <summary>The stored form of <see cref="SeedStrata"/>: the seeds of a study of a rare cause, grouped into strata
+    /// that are weighted by their probabilities. <c>Ordinary</c> has those that are also a plain random sample.
+    /// </summary>
     internal sealed record Sample(CaseKind Event, Role Role, double Probability, string? Strategy,
         StrategyWithoutGain[] WithoutGain, ulong[] Ordinary, Part[] Parts)
     {

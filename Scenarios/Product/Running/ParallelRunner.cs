@@ -98,7 +98,7 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
     {
         // Records from shards were validated when their files were read.
         if (!isFresh && !isRepeated && store.IsPacked(run.Id))
-            return new FinishedRun(run, 0, null, IsReused: true);
+            return new FinishedRun(run, Deliveries: 0, Failure: null, IsReused: true);
         RunRecord? cached = isFresh ? null : store.Find(run);
         (byte[]? fresh, Failure? failure) = cached is null ? Simulate(run, QueueKind.Wheel, slot, cancel)
             : (null, null);

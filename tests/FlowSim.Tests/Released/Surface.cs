@@ -27,7 +27,7 @@ internal static class Surface
             .. Words<RejoinClass>("class", ClassMetrics.NameOf),
             .. Words<Detector>("detected-by", DivergenceCsv.NameOf),
             .. Words<Role>("role", NodesFormat.NameOf),
-            .. Words<CensoringKind>("figure", censoring => CsvFormat.Figure(new CensoredValue(1.5, censoring))),
+            .. Words<CensoringKind>("figure", censoring => CsvFormat.FormatValue(new CensoredValue(1.5, censoring))),
             .. ((int[][])[[2, 2, 0], [1, 2, 0], [0, 2, 0], [0, 2, 2], [1, 1, 0]]).Select(seeds =>
                 $"word scoreboard met, run, idle {string.Join(", ", seeds)} of 2 = "
                 + new GridScore("", [], "", seeds[0], seeds[1], 2) { Idle = seeds[2] }.Verdict),

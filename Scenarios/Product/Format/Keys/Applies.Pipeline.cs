@@ -3,81 +3,91 @@ using FlowSim.Execution;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The conditions of the transaction pipeline's keys.</summary>
+/// <summary>The conditions under which the transaction pipeline's keys take effect.</summary>
+/// <remarks>Each has three clauses and a test: the requirement that the key reference prints, the reason why the key
+/// has no effect in a run that fails the test, and the remedy.</remarks>
 internal static partial class Applies
 {
     private const string AddScripts = "write 'scripts: 0.5' under 'pipeline.workload'";
 
-    public static RunCondition WithPipeline => new("there is a pipeline", "only consensus is simulated",
-        "add nodes of the other roles, and a 'pipeline'", use => use.Spec.Pipeline is not null);
+    public static RunCondition WithPipeline => new("there is a pipeline", reason: "only consensus is simulated",
+        remedy: "add nodes of the other roles, and a 'pipeline'", use => use.Spec.Pipeline is not null);
 
-    public static RunCondition WithRequests => new("clients send requests", "clients send no requests",
-        "write a 'rate' above 0 under 'pipeline.workload'", use => use.Run.HasRequests);
+    public static RunCondition WithRequests => new("clients send requests", reason: "clients send no requests",
+        remedy: "write a 'rate' above 0 under 'pipeline.workload'", use => use.Run.HasRequests);
 
     public static RunCondition WithClientTransactions => new("clients send transactions",
-        "clients send no transactions", "write a 'rate' above 0 and 'scripts' below 1 under 'pipeline.workload'",
+        reason: "clients send no transactions",
+        remedy: "write a 'rate' above 0 and 'scripts' below 1 under 'pipeline.workload'",
         use => use.Run.HasClientTransactions);
 
     /// <summary>With a protocol state, governance and the DKG send transactions too.</summary>
     public static RunCondition WithTransactions => On(Role.Execution).And(new("there are transactions",
-        "clients send no transactions", "write a 'rate' above 0 and 'scripts' below 1 under 'pipeline.workload'",
+        reason: "clients send no transactions",
+        remedy: "write a 'rate' above 0 and 'scripts' below 1 under 'pipeline.workload'",
         use => use.Run.HasClientTransactions || use.Spec.Protocol is not null));
 
+    /// <summary>Bursts of one request still have an effect if they replace constant arrivals.</summary>
     public static RunCondition WithBursts => WithRequests.And(new("bursts have more than one request",
-        "bursts of one request are Poisson arrivals", "write a 'burst' above 1",
+        reason: "bursts of one request are Poisson arrivals", remedy: "write a 'burst' above 1",
         use => use.Spec.Pipeline!.Workload is not { Shape: ArrivalShape.Bursts, BurstSize: 1 }
             || use.AnyValue<ArrivalShape>(shape => shape == ArrivalShape.Constant)));
 
-    public static RunCondition WithScripts => new("clients send scripts", "clients send no scripts", AddScripts,
+    public static RunCondition WithScripts => new("clients send scripts", reason: "clients send no scripts",
+        remedy: AddScripts,
         use => use.Run.HasScripts);
 
     /// <summary>The participants of a DKG read its contract with scripts.</summary>
-    public static RunCondition WithAnyScripts => new("clients or a DKG send scripts", "clients send no scripts",
-        AddScripts, use => use.Run.HasScripts || use.Run.MayHaveDkg);
+    public static RunCondition WithAnyScripts => new("clients or a DKG send scripts", reason: "clients send no scripts",
+        remedy: AddScripts, use => use.Run.HasScripts || use.Run.MayHaveDkg);
 
     public static RunCondition WithRemoteScripts => WithAnyScripts.And(new("execution nodes run them",
-        "access nodes run all scripts themselves", "write 'script-execution: failover' or 'execution-nodes-only'",
+        reason: "access nodes run all scripts themselves",
+        remedy: "write 'script-execution: failover' or 'execution-nodes-only'",
         use => use.Run.AnyNode(pipeline => pipeline.Access.Scripts != ScriptExecution.LocalOnly)
             || use.Run.MayHaveDkg));
 
-    public static RunCondition BelowClientCap => new("it is below 2s", "flow-go caps this timeout at 2s",
-        "write a shorter one", use => use.AnyValue<SimDuration>(time => time < AccessSpec.FlowGo.NodeTimeout)
+    public static RunCondition BelowClientCap => new("it is below 2s", reason: "flow-go caps this timeout at 2s",
+        remedy: "write a shorter one", use => use.AnyValue<SimDuration>(time => time < AccessSpec.FlowGo.NodeTimeout)
             || use.Run.AnyNode(pipeline => pipeline.Access.NodeTimeout != use.Spec.Pipeline!.Access.NodeTimeout));
 
     public static RunCondition WithClusterPeers => new("a cluster has several nodes",
-        "no cluster has a second collection node", "add collection nodes, or write fewer 'clusters'",
+        reason: "no cluster has a second collection node", remedy: "add collection nodes, or write fewer 'clusters'",
         use => use.Run.CountOf(Role.Collection) > use.Spec.Pipeline!.Clusters.Count);
 
     public static RunCondition WithoutDescendantApproval => new("'descendant-approval' is false",
-        "verifiers approve a result whatever its parent", "write 'descendant-approval: false'",
+        reason: "verifiers approve a result whatever its parent", remedy: "write 'descendant-approval: false'",
         use => !use.Spec.Pipeline!.Verification.DescendantApproval);
 
     /// <summary>Emergency sealing also decides when consensus nodes notice an execution fork.</summary>
     public static RunCondition WithApprovals => new("seals need approvals, or results may differ",
-        "seals need no approvals", "write a 'required-construction-seal-approvals' above 0",
+        reason: "seals need no approvals", remedy: "write a 'required-construction-seal-approvals' above 0",
         use => use.Spec.Pipeline is not { Deviations: [] }
             || use.Run.AnyNode(pipeline => pipeline.Sealing.RequiredApprovals > 0)
             || use.Spec.Upgrade is not null || use.Spec.AllRequiredApprovals.Any(required => required > 0));
 
-    public static RunCondition WithBoundary => new("governance sets a version boundary", "there is no version boundary",
-        "use the strategy hcu, or write a 'version-boundary' under 'protocol.governance'",
+    public static RunCondition WithBoundary => new("governance sets a version boundary",
+        reason: "there is no version boundary",
+        remedy: "use the strategy hcu, or write a 'version-boundary' under 'protocol.governance'",
         use => use.Run.Governance.Any(call => call is ContractCall.SetBoundary) || use.Run.Operations.AreUnplanned);
 
     public static RunCondition WithExecutionRestart => WithPipeline.And(new("an execution node may restart",
-        "no execution node restarts", "add a 'crash' of execution nodes under 'faults'",
+        reason: "no execution node restarts", remedy: "add a 'crash' of execution nodes under 'faults'",
         use => use.Run.MayRestart(Role.Execution)));
 
     public static RunCondition WithStateLoading => WithLedger(new(
         "the ledger is in-process, or a node may be restored, lose its disk or be rolled back",
-        "the ledger is a service, so execution nodes load no state",
-        "write 'ledger: in-process' under 'pipeline.switches'",
+        Reason: "the ledger is a service, so execution nodes load no state",
+        Remedy: "write 'ledger: in-process' under 'pipeline.switches'",
         use => HasLedger(use.Run, LedgerPlace.InProcess) || use.Run.Operations.MayRollBack
             || use.Spec.Nodes.Where((_, at) => use.Spec.MayGetNewDisk(at)).Any(node => node.Role is Role.Execution)));
 
     public static RunCondition WithLedgerService => WithLedger(new("the ledger is a service",
-        "the ledger is in-process", "write 'ledger: service' under 'pipeline.switches', or use 'load-state'",
+        Reason: "the ledger is in-process",
+        Remedy: "write 'ledger: service' under 'pipeline.switches', or use 'load-state'",
         use => HasLedger(use.Run, LedgerPlace.Service)));
 
+    /// <summary>These keys are judged even if they are written with their default value.</summary>
     private static RunCondition WithLedger(KeyNeed need) =>
         WithExecutionRestart.And(new([need with { CoversDefault = true }]));
 
@@ -86,6 +96,6 @@ internal static partial class Applies
 
     /// <summary>For the work of one role in the pipeline.</summary>
     public static RunCondition On(Role role) => WithPipeline.And(new($"{NodesFormat.NameOf(role)} nodes get this value",
-        $"no {NodesFormat.NameOf(role)} node gets this value",
-        $"add {NodesFormat.NameOf(role)} nodes, or roll the image out to them", use => RunsOn(use, role)));
+        reason: $"no {NodesFormat.NameOf(role)} node gets this value",
+        remedy: $"add {NodesFormat.NameOf(role)} nodes, or roll the image out to them", use => RunsOn(use, role)));
 }

@@ -109,6 +109,9 @@ public sealed record Scenario
     /// </summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
+    /// <inheritdoc cref="Analysis.Result.ScenarioResult.IsArmStudy"/>
+    internal bool IsArmStudy => Arms.Count > 0;
+
     /// <summary>
     /// The study that this scenario was printed from by <c>plan --expand</c>; null for none, or if its sets differ.
     /// </summary>
@@ -151,7 +154,7 @@ public sealed record Scenario
     /// Whether the sets are compared with each other. False for the cells of a <c>map</c> or <c>grid</c>, and with
     /// <c>rare-cause</c>, whose seeds are not a random sample.
     /// </summary>
-    internal bool ComparesSets => Map is null && Strata is null && (Grid is null || Arms.Count > 0);
+    internal bool ComparesSets => Map is null && Strata is null && (Grid is null || IsArmStudy);
 
     /// <summary>
     /// What messages call this kind of scenario; only for scenarios that do not compare parameter sets.
@@ -326,7 +329,7 @@ public sealed record Scenario
     /// <summary>The primary metrics and equivalence margins.</summary>
     internal Criteria Criteria
     {
-        get => WithExpectedValues(Arms.Count > 0 && field.Decides.Count == 0
+        get => WithExpectedValues(IsArmStudy && field.Decides.Count == 0
             ? field with { Decides = DefaultDecides(HasRunbook, StudyDecides) }
             : field);
         init;
@@ -371,7 +374,7 @@ public sealed record Scenario
     internal bool MeasuresLiveness => TestsLiveness || Sets.Any(set => (set.Upgrade ?? Upgrade)?.Late is not null)
         || NamedMetrics.Any(WindowMetrics.OfLiveness.Contains);
 
-    internal bool MeasuresDowntime => (Arms.Count > 0 && HasRunbook) || NamedMetrics.Contains(WindowMetrics.Downtime);
+    internal bool MeasuresDowntime => (IsArmStudy && HasRunbook) || NamedMetrics.Contains(WindowMetrics.Downtime);
 
     /// <summary>The <c>tune</c> parameter search; null for none.</summary>
     internal WrittenTune? Tune { get; init; }

@@ -46,7 +46,7 @@ internal sealed class SweepLines
     /// </summary>
     public static YamlMapping SpeltOut(YamlMapping keys, Scenario scenario)
     {
-        SweepLines lines = scenario.Arms.Count > 0 ? Of(scenario.Arms)
+        SweepLines lines = scenario.IsArmStudy ? Of(scenario.Arms)
             : Of(scenario.Sets.Select(set => set.Written).OfType<WrittenSet>().ToArray());
         foreach (string key in (string[])["expect", "limits"])
         {

@@ -14,7 +14,7 @@ internal static class DrainRules
             throw at.Error($"'drain' is a procedure for 'hcu', not for '{plan.Text.WrittenStrategy.Name}'; remove it");
         if (hcu.InitialRange is not null)
             throw at.Error("under a maximum version, nodes exit at the boundary; remove 'drain' or 'max-version'"
-                + (plan.Scenario.Arms.Count > 0 ? "" : ", the latter with any 'initial-max-version'"));
+                + (plan.Scenario.IsArmStudy ? "" : ", the latter with any 'initial-max-version'"));
         if (hcu.VerifierFlag is not null || hcu.Others?.Verification is not null)
             throw at.Error("in a drain, operators restart the verification nodes; remove their stop from 'strategy'");
         if (DrainFormat.Boundaries(plan.Scenario.Protocol)

@@ -13,7 +13,7 @@ internal static class LoadRules
         WrittenPipeline? stepped = scenario.Sets.Select(set => set.Pipeline ?? scenario.Pipeline)
             .FirstOrDefault(pipeline => pipeline?.Spec.Workload.Steps.Count > 0);
         if (stepped is null) return;
-        string remedy = scenario.Arms.Count > 0 ? "write 'time-compression: 1'" : "remove 'compressed'";
+        string remedy = scenario.IsArmStudy ? "write 'time-compression: 1'" : "remove 'compressed'";
         throw stepped.At.Error(
             $"'steps' act on the protocol's clock and cannot be compressed; {remedy}, or remove 'steps'");
     }

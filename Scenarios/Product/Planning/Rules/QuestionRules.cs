@@ -47,7 +47,7 @@ internal static class QuestionRules
     {
         if (scenario.Chances.All is not [var (_, _, at), ..]) return;
         MetricDefinition downtime = WindowMetrics.Downtime;
-        if (scenario.Arms.Count == 0 || !scenario.ComparesSets || !scenario.MeasuresDowntime)
+        if (!scenario.IsArmStudy || !scenario.ComparesSets || !scenario.MeasuresDowntime)
             throw at.Error($"'chance' weights the '{downtime.Name}' of an 'upgrade-study' with 'recovery: runbook' and "
                 + "without 'rare-cause'; write such a study, or remove 'chance'");
         foreach (Expectation expected in

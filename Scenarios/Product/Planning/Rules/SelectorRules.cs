@@ -8,7 +8,7 @@ internal static class SelectorRules
     /// <summary>Warns if a step repeats an unnamed random selector, which then draws again.</summary>
     public static IEnumerable<Note> Repeated(PlannedRun run)
     {
-        if (run.EffectiveScenario is not { Arms: [], Upgrade: { } upgrade } scenario) return [];
+        if (run.EffectiveScenario is not { IsArmStudy: false, Upgrade: { } upgrade } scenario) return [];
         return from selector in Selectors.In(scenario)
                where selector is { HasSize: true, Group: null }
                group selector by selector.Content into same

@@ -14,7 +14,7 @@ internal static class SweepRules
     /// ranking of cells starts from the one with the scenario's own values.</summary>
     public static string BaselineOf(Scenario scenario)
     {
-        bool ranksCells = scenario is { ComparesSets: true, Arms: [], Criteria.Committees: [] }
+        bool ranksCells = scenario is { ComparesSets: true, IsArmStudy: false, Criteria.VariesNodeCounts: false }
             and { Sets: [{ Swept: not [] }, ..], Sets.Count: >= LowestCell.MinCells }
             && scenario.Criteria.Decides.Count + scenario.Limits.Count > 0 && AxisOf(scenario) is null;
         return (ranksCells ? scenario.OwnCell?.Value : null) ?? scenario.Sets[0].Name;
@@ -46,14 +46,15 @@ internal static class SweepRules
     {
         bool isCurve = AxisOf(scenario) is not null;
         if (Cells(scenario).Last() is [] || !scenario.ComparesSets) yield break;
-        if (!isCurve && scenario is { Criteria.Committees.Count: > 0 } or { Decides: [], Arms: [] }) yield break;
+        if (!isCurve && scenario is { Criteria.VariesNodeCounts: true } or { Decides: [], IsArmStudy: false })
+            yield break;
         long comparedSets = !isCurve ? scenario.Sets.Count
             : Cells(scenario).CountBy(SweepCurve.PlaceOf).Max(pair => pair.Value);
         long pairs = comparedSets * (comparedSets - 1) / 2 * scenario.Criteria.Deciding.Decides.Count;
         int min = SequentialTest.Min(HypothesisFamily.EvidenceAmong(pairs));
         if (pairs == 0 || scenario.Seeds.Count >= min) yield break;
         // Other subjects of an upgrade study, such as its stalls, need no verdict.
-        if (isCurve || scenario is { Arms: [] } or { Subject.Value: AnswerSubject.Risk })
+        if (isCurve || scenario is { IsArmStudy: false } or { Subject.Value: AnswerSubject.Risk })
             yield return new Note("seeds of a sweep",
                 Invariant($"{Words.Count(scenario.Seeds.Count, "seed")} cannot give a verdict among {comparedSets:N0} ")
                 + Invariant($"different sets{(isCurve ? " at a level" : "")}, only their values; ")
@@ -63,7 +64,7 @@ internal static class SweepRules
     /// <summary>Warns that listed sets get no line of a curve.</summary>
     public static IEnumerable<Note> Uncrossed(Scenario scenario)
     {
-        if (scenario is { Arms: [], Sets: [{ Swept: [] }, { Swept: [] }, ..] } && AxisOf(scenario) is { } axis)
+        if (scenario is { IsArmStudy: false, Sets: [{ Swept: [] }, { Swept: [] }, ..] } && AxisOf(scenario) is { } axis)
             yield return new Note("sets beside a sweep", $"the listed sets run only at the scenario's '{axis}'; for a "
                 + $"line per set, add '{SweepFormat.EachSet.Key}: true'");
     }
@@ -71,5 +72,5 @@ internal static class SweepRules
     private static string? AxisOf(Scenario scenario) => SweepCurve.AxisOf(Cells(scenario).SelectMany(cell => cell));
 
     private static IEnumerable<IReadOnlyList<FactorLevel>> Cells(Scenario scenario) =>
-        scenario.Arms is [] ? scenario.Sets.Select(SweepFactors.LevelsOf) : scenario.Arms.Select(arm => arm.Factors);
+        scenario.IsArmStudy ? scenario.Arms.Select(arm => arm.Factors) : scenario.Sets.Select(SweepFactors.LevelsOf);
 }

@@ -29,7 +29,7 @@ internal static class WaitRules
     /// <summary>How to turn compression off. Shorter times do so only if no factor is written.</summary>
     private static string WithoutCompression(Scenario scenario, string shorter)
     {
-        if (scenario.Arms.Count == 0) return "remove 'compressed'";
+        if (!scenario.IsArmStudy) return "remove 'compressed'";
         return "write 'time-compression: 1' (slow)"
             + (scenario.StudySource?.Text.Study?.Compression is null ? $" or {shorter}" : "");
     }

@@ -78,7 +78,7 @@ internal static class OrderingStrata
         ];
         if (hasGain) return (new OrderingScreening(best!.Name, counts.Sum(), strata, withoutGain), best.Prediction);
         int all = scenario.Nodes.Count(node => node.Role == Role.Execution), schedules = int.Max(1, counts.Sum());
-        ScreenedStratum whole = new(new NodeRange(0, all, all), schedules, 1, 1, 1);
+        ScreenedStratum whole = new(new NodeRange(0, all, all), schedules, Weight: 1, Low: 1, High: 1);
         return (new OrderingScreening(null, schedules, [whole], withoutGain), null);
 
         int PilotSize(Candidate arm) => int.Max(1, SampleSize(arm.Prediction!) / int.Max(10, arms.Length));

@@ -112,7 +112,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
             IEnumerable<BlockRow> simulated = SetsOf(runs)
                 .Select(set => new BlockRow(set, FormatRange(ValuesOf(figure.Metric, runs, set), figure.Format)));
             BlockRow[] rows = [new("recorded", figure.RecordedText), .. simulated];
-            return new ResultBlock($"{figure.Name} (whole period)", "range of the runs", "", rows, []);
+            return new ResultBlock($"{figure.Name} (whole period)", "range of the runs", Level: "", rows, Notes: []);
         }
     }
 

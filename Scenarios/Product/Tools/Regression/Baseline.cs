@@ -16,7 +16,7 @@ internal sealed record Baseline(IReadOnlyList<Acceptance> Accepted, string Files
     IReadOnlyList<BaselineRun> Runs, IReadOnlyList<string> Metrics)
 {
     /// <summary>The empty baseline.</summary>
-    public static readonly Baseline None = new([], "-", [], [], []);
+    public static readonly Baseline None = new(Accepted: [], "-", Turned: [], Runs: [], Metrics: []);
 
     /// <summary>The path of a scenario file's baseline.</summary>
     public static string PathOf(string scenarioFile) => Path.ChangeExtension(scenarioFile, "baseline");

@@ -10,22 +10,22 @@ namespace FlowSim.Scenarios.Regression;
 /// <param name="File">The scenario file's path, as the user typed it.</param>
 /// <param name="Date">The date of the check.</param>
 /// <param name="Runs">Every run of the file or the baseline.</param>
-/// <param name="Moved">Metrics that changed by more than their equivalence margins.</param>
+/// <param name="ChangedMetrics">Metrics that changed by more than their equivalence margins.</param>
 /// <param name="Missed">A line for each expectation that is missed and was not when the baseline was accepted.</param>
 internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IReadOnlyList<ComparedRun> Runs,
-    IReadOnlyList<ChangedMetric> Moved, IReadOnlyList<RunNote> Missed)
+    IReadOnlyList<ChangedMetric> ChangedMetrics, IReadOnlyList<RunNote> Missed)
 {
     /// <summary>
     /// A line for each run with a new (date-derived) seed that fails the check by a halt, a fork, an invariant
     /// violation, or symptoms or divergence that <c>expect</c> forbids. Halts that the scenario allows are left out. So
     /// are known failures, which occur with every seed of the scenario file.
     /// </summary>
-    public IReadOnlyList<RunNote> Found { get; init; } = [];
+    public IReadOnlyList<RunNote> NewSeedFailures { get; init; } = [];
 
     /// <summary>The story of the worst run that newly fails the check with a harm; null if none does.</summary>
     internal (RunKey Run, Func<int?, IReadOnlyList<string>> LinesAtWidth)? Story { get; init; }
 
-    /// <summary>The finished runs with new seeds. Only those in <see cref="Found"/> fail the check.</summary>
+    /// <summary>The finished runs with new seeds. Only those in <see cref="NewSeedFailures"/> fail the check.</summary>
     internal IReadOnlyList<NewRun> NewRuns { get; init; } = [];
 
     /// <summary>The runs with new seeds that have no result.</summary>
@@ -41,7 +41,7 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
     public IReadOnlyList<RunNote> Failed { get; init; } = [];
 
     /// <summary>Changes in halts, incorrect seals and divergence, the gravest first. They lead every report.</summary>
-    internal IReadOnlyList<SafetyChange> Safety { get; init; } = [];
+    internal IReadOnlyList<SafetyChange> SafetyChanges { get; init; } = [];
 
     /// <summary>Every expectation and limit, in each set.</summary>
     internal IReadOnlyList<CheckedBound> Bounds { get; init; } = [];
@@ -50,14 +50,14 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
     internal IReadOnlyList<(string Scenario, ResultFinding Finding)> Findings { get; init; } = [];
 
     /// <summary>Why the check is incomplete and has no verdict; null if it is complete.</summary>
-    public string? Unjudged { get; init; }
+    public string? WhyIncomplete { get; init; }
 
     /// <summary>A line for each scenario with a <c>tune</c> search, which a check does not repeat.</summary>
     internal IReadOnlyList<string> Searches { get; init; } = [];
 
     /// <summary>
-    /// Whether any run changed in a <c>rare-cause</c> study, whose seeds are a stratified sample. <see cref="Moved"/>
-    /// omits such studies.
+    /// Whether any run changed in a <c>rare-cause</c> study, whose seeds are a stratified sample.
+    /// <see cref="ChangedMetrics"/> omits such studies.
     /// </summary>
     internal bool HasScreenedChanges { get; init; }
 
@@ -69,17 +69,17 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
 
     /// <summary>
     /// A line for each verdict that a model variant reverses or may reverse. Omits the reversals that the baseline
-    /// accepts and those in <c>Rejudged</c>.
+    /// accepts and those in <c>ReevaluatedVerdicts</c>.
     /// </summary>
-    public IReadOnlyList<string> Turned { get; init; } = [];
+    public IReadOnlyList<string> ReversedVerdicts { get; init; } = [];
 
-    internal ILookup<string, string>? TurnedByScenario { get; init; }
+    internal ILookup<string, string>? ReversalsByScenario { get; init; }
 
     /// <summary>
     /// A line for each verdict that a model variant now reverses although the runs are unchanged. The cause is this
     /// build's evaluation, so these lines do not count as changes.
     /// </summary>
-    public IReadOnlyList<string> Rejudged { get; init; } = [];
+    public IReadOnlyList<string> ReevaluatedVerdicts { get; init; } = [];
 
     /// <summary>For each changed run, the date since which it has had its current digest, if known.</summary>
     public IReadOnlyDictionary<RunKey, DateOnly> Since { get; init; } = new Dictionary<RunKey, DateOnly>();
@@ -93,27 +93,28 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
     /// <summary>
     /// Of the changed runs with unedited inputs, the one whose trace differs earliest; null if there is none.
     /// </summary>
-    public ComparedRun? First => Runs.Where(run => run is { Before: not null, Now: not null, HasOtherInputs: false }
+    public ComparedRun? EarliestDifferingRun => Runs
+        .Where(run => run is { Before: not null, Now: not null, HasOtherInputs: false }
             && run.HostChange is not { IsCertain: true } && (run.HasOtherTrace || run.DifferingMetrics.Count > 0))
         // Traces that differ only after the last checkpoint come next to last, and runs with equal traces last.
         .MinBy(run => run.HasOtherTrace ? run.PartedBefore?.Value ?? ulong.MaxValue - 1 : ulong.MaxValue);
 
     /// <summary>
-    /// The run to replay with an older build: <see cref="First"/>, or else a changed run with edited inputs, since the
-    /// new build may have contributed to its change.
+    /// The run to replay with an older build: <see cref="EarliestDifferingRun"/>, or else a changed run with
+    /// edited inputs, since the new build may have contributed to its change.
     /// </summary>
-    public ComparedRun? RunToReplay => First
+    public ComparedRun? RunToReplay => EarliestDifferingRun
         ?? Runs.FirstOrDefault(run => run is { Now: not null, HasOtherInputs: true, IsUnchanged: false });
 
-    public IReadOnlyList<ComparedRun> Changed => [.. Runs.Where(run => !run.IsUnchanged)];
+    public IReadOnlyList<ComparedRun> ChangedRuns => [.. Runs.Where(run => !run.IsUnchanged)];
 
     /// <summary>Whether the check passed. No baseline can accept a symptom or a violation for which an expectation is
     /// not met.</summary>
-    public bool IsUnchanged => Unjudged is null && !HasChanged && Found.Count == 0
+    public bool IsUnchanged => WhyIncomplete is null && !HasChanged && NewSeedFailures.Count == 0
         && !Runs.Any(run => run.Now?.Unexpected.Count > 0) && !Bounds.Any(bound => bound.HasViolation);
 
     /// <summary>Whether any run or verdict differs from the baseline.</summary>
-    public bool HasChanged => Changed.Count > 0 || Turned.Count > 0;
+    public bool HasChanged => ChangedRuns.Count > 0 || ReversedVerdicts.Count > 0;
 }
 
 /// <summary>Reasons for an incomplete check. These values are part of the released <c>check.json</c> format;

@@ -66,11 +66,11 @@ internal sealed class CheckCommand(
 
         Check check = RequireFinishedSeeds(current.Compared(options.Date, baseline) with
         {
-            Found = seeds.Found,
+            NewSeedFailures = seeds.Found,
             NewRuns = seeds.Runs,
             Unfinished = seeds.Unfinished,
             Failed = [.. current.Failed.Concat(seeds.Failed).Select(RunNote.Of)],
-            Unjudged = hasInternalError ? Incomplete.InternalError
+            WhyIncomplete = hasInternalError ? Incomplete.InternalError
                 : code > ExitCode.ExpectationMissed ? Incomplete.RunsMissing : null,
         });
         string? folder = ResultsFolder.Find(run.Out, run.File);
@@ -100,10 +100,10 @@ internal sealed class CheckCommand(
         if (!wasStopped && !check.IsUnchanged)
             check = CheckStory.Added(check, options.Accept is null ? current : null, seeds, run, error, budget.Token);
         Print(check, current.Notes);
-        if (check.Unjudged is null && options.Accept is { } why)
+        if (check.WhyIncomplete is null && options.Accept is { } why)
             check = RequireFinishedSeeds(current.Compared(options.Date, Accept(path, current, check, why)) with
             {
-                Found = seeds.Found,
+                NewSeedFailures = seeds.Found,
                 NewRuns = seeds.Runs,
                 Unfinished = seeds.Unfinished,
                 Story = check.Story,
@@ -115,22 +115,22 @@ internal sealed class CheckCommand(
         saveError = TrySave(() =>
         {
             current.Keep(options.Date);
-            if (check is not { Unjudged: null, HasChanged: false } || !run.Selection.HasAllScenarios) return;
+            if (check is not { WhyIncomplete: null, HasChanged: false } || !run.Selection.HasAllScenarios) return;
             lastPassing?.Keep();
             acceptedFile?.Keep(text);
         }) ?? saveError;
-        if (saveError is not null && check.IsUnchanged) check = check with { Unjudged = saveError };
+        if (saveError is not null && check.IsUnchanged) check = check with { WhyIncomplete = saveError };
         else if (saveError is not null) error.Write($"{saveError}\n");
         check = CheckFiles.Write(run, check, current.Page!, line => error.Write(line + "\n"));
-        if (check.Unjudged is { } unjudged) error.Write(Incomplete.Text(unjudged) + "\n");
+        if (check.WhyIncomplete is { } unjudged) error.Write(Incomplete.Text(unjudged) + "\n");
         return hasInternalError ? ExitCode.Inconsistent
-            : check.Unjudged is not null ? ExitCode.InputOutputFailure
+            : check.WhyIncomplete is not null ? ExitCode.InputOutputFailure
             : check.IsUnchanged ? ExitCode.Ok
             : ExitCode.ExpectationMissed;
 
         // A check cannot pass with unfinished new seeds, even after --accept.
         Check RequireFinishedSeeds(Check candidate) => candidate.IsUnchanged && newSeedCode > ExitCode.ExpectationMissed
-            ? candidate with { Unjudged = Incomplete.SeedsMissing }
+            ? candidate with { WhyIncomplete = Incomplete.SeedsMissing }
             : candidate;
     }
 
@@ -228,28 +228,29 @@ internal sealed class CheckCommand(
         }
 
         bool isSameFile = !notes.Any();
-        TextWriter writer = options.Accept is null || check.Found.Count > 0 ? error : output;
+        TextWriter writer = options.Accept is null || check.NewSeedFailures.Count > 0 ? error : output;
         writer.Write($"\n{run.File}: {answer}");
         foreach (string line in CheckText.Warnings(check).Concat(CheckText.Changes(check)))
             writer.Write($"  {line}\n");
         foreach (string edit in check.Edits.Take(MaxEdits)) writer.Write($"  {edit}\n");
         foreach (string note in notes) writer.Write($"{note}\n");
-        if (CheckText.Moved(check) is { } moved)
+        if (CheckText.TabulateChanges(check) is { } moved)
         {
             writer.Write("\nMetrics that changed by more than their margin:\n");
             moved.WriteText(writer);
         }
 
-        foreach (string line in check.Missed.Concat(check.Found).Select(note => note.Line).Concat(check.Turned))
+        foreach (string line in check.Missed.Concat(check.NewSeedFailures).Select(note => note.Line)
+            .Concat(check.ReversedVerdicts))
             writer.Write($"{line}\n");
         foreach (string line in NewSeedText.Terminal(check)) writer.Write($"{line}\n");
         if (check.Story is { } story) writer.Write($"\n{string.Join('\n', story.LinesAtWidth(columns))}\n");
-        if (options.Accept is not null || check is not { Unjudged: null, HasChanged: true }) return;
+        if (options.Accept is not null || check is not { WhyIncomplete: null, HasChanged: true }) return;
         writer.Write("\n");
         foreach (string line in check.Beginning) writer.Write($"{line}\n");
         if (check.Beginning.Count == 0 && CheckText.DiffCommandFor(check) is { } command)
         {
-            bool isBuildTheCause = isSameFile && check.First is { HostChange: null }
+            bool isBuildTheCause = isSameFile && check.EarliestDifferingRun is { HostChange: null }
                 && !check.Runs.Any(comparedRun => comparedRun.IsCauseUnknown);
             writer.Write((isBuildTheCause
                 ? "The scenario file is unchanged, so the cause is the FlowSim build; see its release notes.\n"

@@ -35,7 +35,8 @@ internal static class CheckFiles
         return WithWriteFailure();
 
         Check WithWriteFailure() =>
-            folder.HasFailed && check.IsUnchanged ? check with { Unjudged = Incomplete.ReportsMissing } : check;
+            folder.HasFailed && check.IsUnchanged
+                ? check with { WhyIncomplete = Incomplete.ReportsMissing } : check;
     }
 }
 
@@ -49,22 +50,24 @@ internal sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<str
     /// <summary>All sets, in the order of the plan.</summary>
     public static IReadOnlyList<CheckedSet> List(Check check)
     {
-        ILookup<(string, string), ChangedMetric> moved = check.Moved.ToLookup(change => (change.Scenario, change.Set));
+        ILookup<(string, string), ChangedMetric> moved = check.ChangedMetrics.ToLookup(change => (change.Scenario,
+            change.Set));
         ILookup<(string, string), RunNote> missed = check.Missed.ToLookup(note => (note.Run.Scenario, note.Run.Set));
         return
         [
             .. check.Runs.GroupBy(run => (run.Key.Scenario, run.Key.Set)).Select(set =>
                 new CheckedSet(set.Key.Scenario, set.Key.Set,
                 [
-                    .. CheckText.Changes(check, [.. set], hasSafety: true), .. CheckText.Unexpected([.. set]),
+                    .. CheckText.DescribeSet(check, [.. set], hasSafety: true), .. CheckText.Unexpected([.. set]),
                     .. CheckText.Violated(check.Bounds.Where(bound => bound.Matches(set.Key.Scenario, set.Key.Set))),
                     .. check.Story is { } story && set.Any(run => run.Key == story.Run)
                         ? story.LinesAtWidth(null)
                         : [],
                     .. set.Contains(check.RunToReplay) ? check.Beginning : [],
-                    .. moved[set.Key].Where((change, i) => change.IsPrimary || i < MaxFigures).Select(CheckText.Moved),
+                    .. moved[set.Key].Where((change,
+                        i) => change.IsPrimary || i < MaxFigures).Select(CheckText.DescribeMetric),
                     .. missed[set.Key].Select(note => note.Line),
-                    .. check.TurnedByScenario?[set.Key.Scenario] ?? [],
+                    .. check.ReversalsByScenario?[set.Key.Scenario] ?? [],
                 ])),
         ];
     }
@@ -106,12 +109,12 @@ internal static class CheckMarkdown
     private static IEnumerable<string> Lines(Check check)
     {
         yield return "### " + Quote.Markdown($"{Path.GetFileName(check.File)}: {CheckText.Answer(check)}");
-        if (check.Unjudged is { } why) yield return $"\n**{Quote.Markdown(Incomplete.Text(why))}**";
+        if (check.WhyIncomplete is { } why) yield return $"\n**{Quote.Markdown(Incomplete.Text(why))}**";
         foreach (string line in List("", check.Failed.Select(note => note.Line))) yield return line;
         if (check.IsUnchanged) yield break;
         foreach (string line in List("", CheckText.Changes(check))) yield return line;
         foreach (string line in List("Changed in the file:", check.Edits)) yield return line;
-        foreach (string line in List("Failures with new seeds:", check.Found.Select(note => note.Line)))
+        foreach (string line in List("Failures with new seeds:", check.NewSeedFailures.Select(note => note.Line)))
             yield return line;
         if (check.Story is { } story)
             yield return $"\nWhat happened:\n\n    {string.Join("\n    ", story.LinesAtWidth(null))}";
@@ -119,11 +122,11 @@ internal static class CheckMarkdown
             yield return $"\nFirst difference:\n\n```text\n{string.Join('\n', check.Beginning)}\n```";
         else if (CheckText.DiffCommandFor(check) is { } command)
             yield return $"\nTo find the first difference: {Quote.Markdown(command, MarkdownPlace.Code)}";
-        foreach (string line in List("Reversed verdicts:", check.Turned)) yield return line;
-        if (check is { Unjudged: null, HasChanged: true })
+        foreach (string line in List("Reversed verdicts:", check.ReversedVerdicts)) yield return line;
+        if (check is { WhyIncomplete: null, HasChanged: true })
             yield return "\nTo accept the change: "
                 + Quote.Markdown(CheckText.AcceptCommand(check), MarkdownPlace.Code);
-        if (CheckText.Moved(check, MaxChangedMetrics) is { } moved)
+        if (CheckText.TabulateChanges(check, MaxChangedMetrics) is { } moved)
         {
             yield return "\nMetrics that changed by more than their margin:\n";
             using StringWriter table = new();

@@ -65,14 +65,17 @@ internal sealed partial record CheckJson(
         JsonSerializer.Serialize(stream, Of(check), Readable.CheckJson);
 
     private static CheckJson Of(Check check) => new("flowsim-check/1", check.File, check.Date, Build.Name,
-        check.IsUnchanged, check.Unjudged, CheckText.Answer(check),
+        check.IsUnchanged, check.WhyIncomplete, CheckText.Answer(check),
         [.. check.Runs.Select(run => Run.Of(run, check.Since))],
-        [.. check.Moved.OrderBy(change => ChangeTests.PlaceOf(change.VerdictKind)).Select(Figure.Of)], check.Beginning,
-        [.. check.Missed.Select(note => note.Line)], check.Turned, [.. check.Found.Select(note => note.Line)],
+        [.. check.ChangedMetrics.OrderBy(change => ChangeTests.PlaceOf(change.VerdictKind)).Select(Figure.Of)],
+        check.Beginning,
+        [.. check.Missed.Select(note => note.Line)], check.ReversedVerdicts,
+        [.. check.NewSeedFailures.Select(note => note.Line)],
         [.. check.Failed.Select(note => note.Line)])
     {
         // Released entries keep their places.
-        Safety = [.. check.Safety.OrderBy(change => change.Measure.Metric == Analysis.Metrics.RateMetrics.DivergedRun)
+        Safety = [.. check.SafetyChanges
+            .OrderBy(change => change.Measure.Metric == Analysis.Metrics.RateMetrics.DivergedRun)
             .Select(Count.Of)],
         NewSeeds = [.. check.NewRuns.Select(run =>
             new NewSeed(run.Key.Scenario, run.Key.Set, run.Key.Seed, run.Stored.Events, run.Finding, run.Replay))],

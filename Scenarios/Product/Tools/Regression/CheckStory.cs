@@ -19,7 +19,7 @@ internal static class CheckStory
         TextWriter error, CancellationToken cancel)
     {
         var records = RecordStore.In(options.Out, line => error.Write(line + "\n"));
-        PlannedRun[] failing = [.. seeds.Planned.Where(run => check.Found.Any(note => note.Run == run.Key))
+        PlannedRun[] failing = [.. seeds.Planned.Where(run => check.NewSeedFailures.Any(note => note.Run == run.Key))
             .Concat(Changed(run => run.NewFailures.Any())).Where(IsTroubled)];
         if (failing.Length == 0) failing = [.. Changed(run => run.HasOtherTrace).Where(IsTroubled)];
         if (failing.Length == 0) return check;

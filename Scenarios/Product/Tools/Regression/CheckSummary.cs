@@ -24,13 +24,14 @@ internal static class CheckSummary
             .Concat(DescribeNewFailures(check)).Concat(DescribeWindowChanges(check)).Take(MaxSentences)];
         (ScenarioName Scenario, string Text)[] others =
             [.. check.Baseline.Runs.Count == 0 ? [] : DescribeOtherChanges(check)];
-        ChangedMetric[] moved = [.. check.Moved.Where(change => change.Difference.Censoring is not CensoringKind.InPart)
-            .Where(change => check.Safety.Count == 0 || change.IsPrimary || change.Metric.IsWindowMetric
+        ChangedMetric[] moved = [.. check.ChangedMetrics
+            .Where(change => change.Difference.Censoring is not CensoringKind.InPart)
+            .Where(change => check.SafetyChanges.Count == 0 || change.IsPrimary || change.Metric.IsWindowMetric
                 || change.VerdictKind is VerdictKind.Worse)
             .DistinctBy(change => change.Metric.Name)];
-        string why = check.Unjudged is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
+        string why = check.WhyIncomplete is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
         // Keep the headline short; the list of changes and the key numbers give the rest.
-        string answer = check.Safety.Count == 0 ? CheckText.Answer(check)
+        string answer = check.SafetyChanges.Count == 0 ? CheckText.Answer(check)
             : HaltSummary.Opening(check) + CheckText.Lead(check, max: 1) + NewSeedText.Clause(check);
         MetricHistory[] charts =
             [.. check.History.Where(history => history.HasCourse).SelectMany(history => history.Charts())];
@@ -41,7 +42,7 @@ internal static class CheckSummary
                 .Concat(moved.Skip(MaxPictures).Select(Line)).Take(MaxLines), .. check.Searches,
                 .. check.HistoryNotes.Take(1)],
             Pictures = [.. moved.Take(MaxPictures).Select(change => Picture(check, change))],
-            Opens = (check.Safety.FirstOrDefault(change => change.IsRise)?.Run.Origin
+            Opens = (check.SafetyChanges.FirstOrDefault(change => change.IsRise)?.Run.Origin
                 ?? severe.Concat(others).FirstOrDefault().Scenario)?.InFile,
             Numbers = [.. Numbers(check)],
             Sets = [.. check.Runs.GroupBy(run => $"{run.Key.Scenario}, {run.Key.Set}")
@@ -58,10 +59,10 @@ internal static class CheckSummary
 
     private static IEnumerable<KeyNumber> Numbers(Check check)
     {
-        int worse = check.Moved.Count(change => change.VerdictKind is VerdictKind.Worse);
-        int likely = check.Moved.Count(change => change.IsLikelyLoss);
-        int failed = check.Changed.Count(run => run.NewFailures.Any()) + check.Found.Count;
-        if (check.Safety is [var lead, ..])
+        int worse = check.ChangedMetrics.Count(change => change.VerdictKind is VerdictKind.Worse);
+        int likely = check.ChangedMetrics.Count(change => change.IsLikelyLoss);
+        int failed = check.ChangedRuns.Count(run => run.NewFailures.Any()) + check.NewSeedFailures.Count;
+        if (check.SafetyChanges is [var lead, ..])
         {
             yield return new KeyNumber(char.ToUpperInvariant(lead.Measure.Noun[0]) + lead.Measure.Noun[1..],
                 lead.Now.ToString(), $"{lead.Before} in the baseline")
@@ -69,13 +70,13 @@ internal static class CheckSummary
         }
 
         yield return new KeyNumber("Runs that differ from the baseline",
-            Invariant($"{check.Changed.Count} of {check.Runs.Count}"),
+            Invariant($"{check.ChangedRuns.Count} of {check.Runs.Count}"),
             Invariant($"{check.Runs.Count(run => run.Before is null)} new, ")
                 + Invariant($"{check.Runs.Count(run => run.Now is null)} removed"))
         { Tone = check.IsUnchanged ? Tone.Good : Tone.Plain };
         KeyNumber metrics = new("Metrics that are significantly worse", Invariant($"{worse}"),
             (likely > 0 ? Invariant($"{likely} likely worse; ") : "")
-                + Invariant($"{check.Moved.Count} changed by more than their margin"))
+                + Invariant($"{check.ChangedMetrics.Count} changed by more than their margin"))
         { Tone = worse > 0 ? Tone.Bad : Tone.Plain };
         KeyNumber failures = new("Runs with a new failure", Invariant($"{failed}"),
             "halts, forks and missed expectations")
@@ -85,50 +86,55 @@ internal static class CheckSummary
             "halts, divergence and missed expectations")
         { Tone = findings > 0 ? Tone.Bad : Tone.Plain };
         // The summary has room for only three key numbers. If a safety change takes one, show only one of the next two.
-        if (check.Safety.Count == 0 || failed == 0) yield return metrics;
-        if (check.Safety.Count == 0 || failed > 0)
+        if (check.SafetyChanges.Count == 0 || failed == 0) yield return metrics;
+        if (check.SafetyChanges.Count == 0 || failed > 0)
             yield return failed == 0 && check.NewRuns.Count > 0 ? added : failures;
     }
 
     /// <summary>
     /// The changes in halts, incorrect seals and divergence, except the first, which is in the headline.
     /// </summary>
-    private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeSafetyChanges(Check check) => check.Safety
-        .DistinctBy(change => (change.Measure, change.IsRise)).Union(check.Safety).Skip(1)
+    private static IEnumerable<(ScenarioName Scenario,
+        string Text)> DescribeSafetyChanges(Check check) => check.SafetyChanges
+        .DistinctBy(change => (change.Measure, change.IsRise)).Union(check.SafetyChanges).Skip(1)
         .Select(change => (change.Run.Origin, $"{change.Run.Scenario}, set {change.Run.Set}: {change.Text}"));
 
-    private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeWindowChanges(Check check) => check.Changed
+    private static IEnumerable<(ScenarioName Scenario,
+        string Text)> DescribeWindowChanges(Check check) => check.ChangedRuns
         .Select(run => (Scenario: run.Key.Origin, Text: CountedWindow.Change(run)))
         .Where(entry => entry.Text is not null)
         .Distinct().Select(entry => (entry.Scenario, $"{entry.Scenario}: {entry.Text}"));
 
     /// <summary>Failures that the baseline does not accept; chain failures before missed expectations.</summary>
-    private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeNewFailures(Check check) => check.Changed
+    private static IEnumerable<(ScenarioName Scenario,
+        string Text)> DescribeNewFailures(Check check) => check.ChangedRuns
         .SelectMany(run => run.NewFailures, (run, word) => (Run: run, Word: word))
         .GroupBy(entry => (Scenario: entry.Run.Key.Origin, entry.Word), entry => entry.Run)
         .OrderBy(runs => RunFailureCode.IsMissed(runs.Key.Word))
         .Select(runs => (runs.Key.Scenario, $"{NameOf([.. runs])}: "
-            + CheckText.Wrong(runs.Key.Word, runs.Count())))
-        .Concat(check.Found.Select(note => (note.Run.Origin, note.Line)));
+            + CheckText.DescribeFailure(runs.Key.Word, runs.Count())))
+        .Concat(check.NewSeedFailures.Select(note => (note.Run.Origin, note.Line)));
 
     /// <summary>
     /// A line per scenario on its changes other than new failures, then a line on where a trace first differs from the
     /// older build's.
     /// </summary>
-    private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeOtherChanges(Check check) => check.Changed
+    private static IEnumerable<(ScenarioName Scenario,
+        string Text)> DescribeOtherChanges(Check check) => check.ChangedRuns
         .Where(run => run.HasOtherTrace || !run.NewFailures.Any())
         .GroupBy(run => run.Key.Origin).Select(changed =>
         {
             HashSet<RunKey> sets = [.. changed.Select(run => run.Key with { Seed = 0 })];
             ComparedRun[] all = [.. check.Runs.Where(run => sets.Contains(run.Key with { Seed = 0 }))];
-            return (changed.Key, $"{NameOf([.. changed])}: {CheckText.Changes(check, all, hasSafety: false).First()}");
+            return (changed.Key,
+                $"{NameOf([.. changed])}: {CheckText.DescribeSet(check, all, hasSafety: false).First()}");
         })
         .Concat(check.Beginning.Take(1).Select(line => (check.RunToReplay!.Key.Origin, line)));
 
     /// <summary>Edits to the scenario file: the changed lines if known, or else the plan differences.</summary>
     private static IEnumerable<string> DescribeEdits(Check check) => !check.HasChanged ? []
         : check.Edits.Count > 0 ? check.Edits
-        : check.Changed.Where(run => run is { HasOtherInputs: true, Before: not null, Now: not null })
+        : check.ChangedRuns.Where(run => run is { HasOtherInputs: true, Before: not null, Now: not null })
             .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct();
 
     private static string Line(ChangedMetric moved) => $"{moved.Verdict}: "

@@ -51,22 +51,24 @@ internal static class CheckText
     private static string CompareWithBaseline(Check check)
     {
         string baseline = Path.GetFileName(Baseline.PathOf(check.File));
-        if (check is { Unjudged: not null, Runs.Count: 0 }) return $"no run was compared with {baseline}";
-        if (!check.HasChanged && check.Found.Count == 0)
-            return (check.Unjudged is null ? "unchanged: " : "so far ")
-                + $"{Runs(check.Runs.Count, "")} {(check.Runs.Count == 1 ? "matches" : "match")} {baseline}"
+        if (check is { WhyIncomplete: not null, Runs.Count: 0 }) return $"no run was compared with {baseline}";
+        if (!check.HasChanged && check.NewSeedFailures.Count == 0)
+            return (check.WhyIncomplete is null ? "unchanged: " : "so far ")
+                + $"{Runs(check.Runs.Count)} {(check.Runs.Count == 1 ? "matches" : "match")} {baseline}"
                 + DescribeAcceptedFailures(check) + string.Concat(
-                    check.Rejudged.Select(line => $"; this build evaluates the same runs differently: {line}"));
+                    check.ReevaluatedVerdicts
+                        .Select(line => $"; this build evaluates the same runs differently: {line}"));
         if (check.Baseline.Runs.Count == 0)
-            return Invariant($"there is no {baseline} yet: {Runs(check.Runs.Count)} new");
+            return Invariant($"there is no {baseline} yet: {RunsAre(check.Runs.Count)} new");
         string[] parts =
         [
-            check.Changed.Count == 0 ? "" : Invariant($"{check.Changed.Count} of {Runs(check.Runs.Count, "")} ")
-                + $"{(check.Changed.Count == 1 ? "differs" : "differ")} from {baseline}",
-            check.Turned.Count == 0 ? "" : "a model variant reverses a verdict",
-            check.Found.Count == 0 ? "" : Invariant($"{Runs(check.Found.Count, "")} with new seeds failed"),
+            check.ChangedRuns.Count == 0 ? "" : Invariant($"{check.ChangedRuns.Count} of {Runs(check.Runs.Count)} ")
+                + $"{(check.ChangedRuns.Count == 1 ? "differs" : "differ")} from {baseline}",
+            check.ReversedVerdicts.Count == 0 ? "" : "a model variant reverses a verdict",
+            check.NewSeedFailures.Count == 0 ? ""
+                : Invariant($"{Runs(check.NewSeedFailures.Count)} with new seeds failed"),
         ];
-        return (check.Safety.Count == 0 ? "" : $"{Lead(check, MaxLeading)}; ")
+        return (check.SafetyChanges.Count == 0 ? "" : $"{Lead(check, MaxLeading)}; ")
             + string.Join(", and ", parts.Where(part => part.Length > 0)) + DescribeDroppedScenarios(check)
             + DescribeChange(check);
     }
@@ -74,7 +76,7 @@ internal static class CheckText
     /// <summary>The verdict's clause on accepted scenarios that the check no longer covers; empty for none.</summary>
     private static string DescribeDroppedScenarios(Check check) => string.Concat(
         from same in check.Runs.GroupBy(run => run.Key.Origin.InFile)
-            .Where(scenario => check.Unjudged is null && scenario.All(run => run.Now is null))
+            .Where(scenario => check.WhyIncomplete is null && scenario.All(run => run.Now is null))
             .GroupBy(scenario => scenario.First().LostTag, scenario => scenario.Key)
         let names = same.Count() > MaxLeading ? Invariant($"{same.Count()} scenarios")
             : Strings.Joined(same, "and")
@@ -90,18 +92,18 @@ internal static class CheckText
     {
         bool isOneSet = check.Runs.DistinctBy(run => run.Key with { Seed = 0 }).Count() == 1;
         bool isOneScenario = check.Runs.DistinctBy(run => run.Key.Scenario).Count() == 1;
-        SafetyChange[] named = [.. check.Safety.DistinctBy(change => (change.Measure, change.IsRise)).Take(max)];
+        SafetyChange[] named = [.. check.SafetyChanges.DistinctBy(change => (change.Measure, change.IsRise)).Take(max)];
         string[] clauses =
         [
-            .. CountCodes(check.Changed.SelectMany(run => run.NewFailures).Where(IsMostSevere))
-                .Select(failure => Wrong(failure.Code, failure.Count)),
+            .. CountCodes(check.ChangedRuns.SelectMany(run => run.NewFailures).Where(IsMostSevere))
+                .Select(failure => DescribeFailure(failure.Code, failure.Count)),
             .. named.Select(
                 change => change.What + (isOneSet ? "" : " in " + (isOneScenario ? "" : $"{change.Run.Scenario}, ")
                 + $"set {change.Run.Set}") + change.Verdict),
-            .. check.Safety.Count - named.Length is > 0 and var more
+            .. check.SafetyChanges.Count - named.Length is > 0 and var more
                 ? [Invariant($"{more} more {(more == 1 ? "change" : "changes")} in halts or divergence")]
                 : (string[])[],
-            .. check.Changed.Any(run => CountedWindow.Change(run) is not null
+            .. check.ChangedRuns.Any(run => CountedWindow.Change(run) is not null
                 && named.Any(change => change.Run with { Seed = 0 } == run.Key with { Seed = 0 }))
                 ? ["the divergence window changed too"]
                 : (string[])[],
@@ -114,47 +116,55 @@ internal static class CheckText
     /// <summary>The verdict's clause on what changed: new failures, or else metrics.</summary>
     private static string DescribeChange(Check check)
     {
-        ComparedRun[] changed = [.. check.Changed.Where(run => run is { Before: not null, Now: not null })];
+        ComparedRun[] changed = [.. check.ChangedRuns.Where(run => run is { Before: not null, Now: not null })];
         if (changed.Length == 0) return "";
-        bool hasLead = check.Safety.Count > 0;
+        bool hasLead = check.SafetyChanges.Count > 0;
         // Failures come first: a halted chain leaves few metrics to compare.
         if (changed.SelectMany(run => run.NewFailures)
             .FirstOrDefault(code => !hasLead || !IsMostSevere(code)) is { } failure)
-            return $"; {Wrong(failure, changed.Count(run => run.NewFailures.Contains(failure)))}";
+            return $"; {DescribeFailure(failure, changed.Count(run => run.NewFailures.Contains(failure)))}";
         // If the headline already names a safety change, add only the other metrics that are significantly worse.
         if (hasLead)
-            return NameByVerdict(
-                check.Moved.Except(check.Safety.Select(change => change.Test).OfType<ChangedMetric>()).Where(IsWorse));
+            return NameByVerdict(check.ChangedMetrics
+                .Except(check.SafetyChanges.Select(change => change.Test).OfType<ChangedMetric>()).Where(IsWorse));
         int lost = changed.SelectMany(run => run.DifferingMetrics.Where(name => !run.Now!.Figures.ContainsKey(name)))
             .Distinct().Count();
         if (lost > 0) return Invariant($"; no longer measured: {lost} {(lost == 1 ? "metric" : "metrics")}");
-        if (check is { Moved.Count: 0, HasScreenedChanges: true })
+        if (check is { ChangedMetrics.Count: 0, HasScreenedChanges: true })
             return "; metrics of screened seeds are not compared, the report has the current risks";
-        if (check.Moved.Count == 0) return "; no metric changed by more than its margin";
-        // A metric that moved in several sets is named once, with its gravest verdict.
-        ChangedMetric[] mostSevere = [.. check.Moved.GroupBy(change => change.Metric.Name)
+        if (check.ChangedMetrics.Count == 0) return "; no metric changed by more than its margin";
+        return DescribeChangedMetrics(check);
+    }
+
+    /// <summary>Names the worse metrics if there are any. Otherwise it names the first of these groups that has one:
+    /// primary metrics without a verdict, better metrics, and those that merely differ.</summary>
+    private static string DescribeChangedMetrics(Check check)
+    {
+        // A metric that moved in several sets is named once: as worse, likely worse, or primary without a verdict, in
+        // that order. Among other changes, one with a verdict is preferred.
+        ChangedMetric[] mostSevere = [.. check.ChangedMetrics.GroupBy(change => change.Metric.Name)
             .Select(sets =>
                 sets.MaxBy(change => (IsWorse(change), change.IsLikelyLoss, IsOpenPrimary(change), !IsOpen(change)))!)];
         // Improved metrics must not hide a likely loss or a primary metric without a verdict.
         string open = NameByVerdict(mostSevere.Where(IsOpenPrimary));
         string worse = NameByVerdict(mostSevere.Where(IsWorse))
             + LikelyLosses(
-                check.Moved.Where(change =>
+                check.ChangedMetrics.Where(change =>
                     mostSevere.Any(gravest => gravest.IsLikelyLoss && gravest.Metric == change.Metric)));
         if (worse.Length > 0) return worse + open;
-        if (check.Moved.All(change => change.VerdictKind is VerdictKind.Undecided))
+        if (check.ChangedMetrics.All(change => change.VerdictKind is VerdictKind.Undecided))
             return "; the metric changes are inconclusive, add seeds to the file and its baseline";
         IEnumerable<string> others = ((VerdictKind[])[VerdictKind.Better, VerdictKind.Differs])
             .Select(verdict => NameByVerdict(mostSevere.Where(change => change.VerdictKind == verdict)));
         return others.Prepend(open).FirstOrDefault(clause => clause.Length > 0) ?? NameByVerdict(mostSevere);
-
-        static bool IsWorse(ChangedMetric change) => change.VerdictKind is VerdictKind.Worse;
 
         static bool IsOpen(ChangedMetric change) =>
             change is { IsLikelyLoss: false, VerdictKind: VerdictKind.Undecided or VerdictKind.Incomplete };
 
         static bool IsOpenPrimary(ChangedMetric change) => change.IsPrimary && IsOpen(change);
     }
+
+    private static bool IsWorse(ChangedMetric change) => change.VerdictKind is VerdictKind.Worse;
 
     /// <summary>A clause per verdict that names its first metrics; empty for none.</summary>
     private static string NameByVerdict(IEnumerable<ChangedMetric> moved) => string.Concat(
@@ -181,9 +191,10 @@ internal static class CheckText
     }
 
     /// <summary>A line per set and kind of change; sets with a safety change first.</summary>
-    public static IEnumerable<string> Changes(Check check) => check.Safety.Select(change => change.Run)
-        .Concat(check.Changed.Select(run => run.Key)).Select(run => run with { Seed = 0 }).Distinct().SelectMany(set =>
-            Changes(check, [.. check.Runs.Where(run => run.Key with { Seed = 0 } == set)], hasSafety: true)
+    public static IEnumerable<string> Changes(Check check) => check.SafetyChanges.Select(change => change.Run)
+        .Concat(check.ChangedRuns.Select(run => run.Key)).Select(run => run with { Seed = 0 }).Distinct()
+        .SelectMany(set =>
+            DescribeSet(check, [.. check.Runs.Where(run => run.Key with { Seed = 0 } == set)], hasSafety: true)
                 .Select(line => $"{set.Scenario}, set {set.Set}: {line}"));
 
     /// <summary>Lists the failures that the baseline accepts, as a reminder.</summary>
@@ -193,9 +204,9 @@ internal static class CheckText
                 Invariant($"; accepted earlier: {RunFailureCode.Text(failure.Code)} in {failure.Count}")));
 
     /// <summary>The table of metrics that changed by more than their margins; null if none did.</summary>
-    public static SummaryTable? Moved(Check check, int max = MaxChangedMetrics)
+    public static SummaryTable? TabulateChanges(Check check, int max = MaxChangedMetrics)
     {
-        if (check.Moved.Count == 0) return null;
+        if (check.ChangedMetrics.Count == 0) return null;
         string[][] primary = Rows(isPrimary: true), rows = [.. primary, .. Rows(isPrimary: false)];
         // Always show all primary metrics, and some others.
         max = Math.Max(max, primary.Length + max / 2);
@@ -206,34 +217,35 @@ internal static class CheckText
             [
                 .. more,
                 "baseline, current: medians over seeds; paired change: the median of the differences per seed",
-                .. check.Moved.Any(change => change.Metric.CountsCases)
+                .. check.ChangedMetrics.Any(change => change.Metric.CountsCases)
                     ? (string[])["for failure counts, all are means per run"]
                     : [],
-                .. check.Moved.Any(change => change.Metric.IsWindowMetric)
+                .. check.ChangedMetrics.Any(change => change.Metric.IsWindowMetric)
                     ? (string[])["for metrics of the divergence window, all are means, with a 95% CI"]
                     : [],
-                .. check.Moved.Any(change => change.IsLikelyLoss)
+                .. check.ChangedMetrics.Any(change => change.IsLikelyLoss)
                     ? (string[])["likely worse: the change is not significantly worse, but its CI excludes 0"]
                     : [],
-                .. check.Moved.Any(change => change is { VerdictKind: VerdictKind.Undecided, IsLikelyLoss: false })
+                .. check.ChangedMetrics.Any(change =>
+                        change is { VerdictKind: VerdictKind.Undecided, IsLikelyLoss: false })
                     ? (string[])["inconclusive: the change is not significant"]
                     : [],
-                .. check.Moved.Any(change => change.MoreSeeds is not null)
+                .. check.ChangedMetrics.Any(change => change.MoreSeeds is not null)
                     ? (string[])["+n: a verdict needs about n more seeds, in the scenario and in its baseline"]
                     : [],
             ]);
 
         // Sets with identical changes share a row.
-        string[][] Rows(bool isPrimary) => [.. check.Moved.Where(change => change.IsPrimary == isPrimary).Select(RowOf)
-            .GroupBy(row => string.Join('\n', row.Where((_, i) => i != 1)))
-            .Select(alike => (string[])[alike.First()[0], string.Join(", ", alike.Select(row => row[1])),
-                .. alike.First()[2..]])];
+        string[][] Rows(bool isPrimary) => [.. check.ChangedMetrics.Where(change => change.IsPrimary == isPrimary)
+            .Select(RowOf).GroupBy(row => row with { Set = "" }, row => row.Set, (row, sets) => (string[])
+                [row.Scenario, string.Join(", ", sets), row.Metric, row.Before, row.Now, row.Change, row.Verdict])];
     }
 
-    internal static string Moved(ChangedMetric moved)
+    internal static string DescribeMetric(ChangedMetric moved)
     {
-        string[] row = RowOf(moved);
-        return $"{row[2]}: baseline {row[3]}, current {row[4]}, {ResultTables.Change} {row[5]}: {row[6]}";
+        MetricRow row = RowOf(moved);
+        return $"{row.Metric}: baseline {row.Before}, current {row.Now}, {ResultTables.Change} {row.Change}: "
+            + row.Verdict;
     }
 
     /// <summary>The command that accepts the current results as the baseline.</summary>
@@ -243,19 +255,19 @@ internal static class CheckText
     /// <summary>
     /// The command that finds the first difference from an older build; null if no run with unedited inputs changed.
     /// </summary>
-    public static string? DiffCommandFor(Check check) => check.First is not { Key: var run } ? null
+    public static string? DiffCommandFor(Check check) => check.EarliestDifferingRun is not { Key: var run } ? null
         : Invariant($"{CommandHint.Executable} diff {Quote.Argument(check.File)} ")
             + Invariant($"--scenario {Quote.Argument(run.Scenario)} ")
             + Invariant($"--set {Quote.Argument(run.Set)} --seed {run.Seed} --older OLDER_BUILD");
 
     /// <summary>Describes how the runs of a set changed.</summary>
     /// <param name="hasSafety">Whether to begin with its changes in safety and in the divergence window.</param>
-    internal static IEnumerable<string> Changes(Check check, IReadOnlyList<ComparedRun> set, bool hasSafety)
+    internal static IEnumerable<string> DescribeSet(Check check, IReadOnlyList<ComparedRun> set, bool hasSafety)
     {
         if (hasSafety)
         {
             foreach (SafetyChange change in
-                check.Safety.Where(safetyChange => set.Any(run => run.Key == safetyChange.Run)))
+                check.SafetyChanges.Where(safetyChange => set.Any(run => run.Key == safetyChange.Run)))
                 yield return change.Text;
             if (set.Select(CountedWindow.Change).OfType<string>().FirstOrDefault() is { } window) yield return window;
         }
@@ -270,7 +282,7 @@ internal static class CheckText
             string first = withOtherTrace.Min(run => run.PartedBefore?.Value) is { } view
                 ? Invariant($", first before view {view}")
                 : "";
-            yield return Invariant($"traces differ in {withOtherTrace.Length} of {Runs(total, "")}{first}")
+            yield return Invariant($"traces differ in {withOtherTrace.Length} of {Runs(total)}{first}")
                 + (since.Length > 0 ? Invariant($", since {since.Min():yyyy-MM-dd}") : "");
         }
 
@@ -280,7 +292,7 @@ internal static class CheckText
         {
             string[] metrics = [.. withOtherMetrics.SelectMany(run => run.DifferingMetrics).Distinct()];
             const int Shown = 8;
-            yield return Invariant($"metrics differ in {withOtherMetrics.Length} of {Runs(total, "")} ")
+            yield return Invariant($"metrics differ in {withOtherMetrics.Length} of {Runs(total)} ")
                 + (withOtherMetrics.Any(run => run.Before!.IsDigestOld)
                     ? "(the baseline's digests are too old to compare traces): "
                     : "with identical traces: ")
@@ -299,14 +311,15 @@ internal static class CheckText
         if (withOtherTrace.Any(run => OldPlanning.HadOtherDefaults(run.Before!.Release)))
             yield return "some defaults have changed since the baseline's release; the changelog lists them";
         foreach ((string code, int count) in CountCodes(changed.SelectMany(run => run.NewFailures)))
-            yield return Wrong(code, count) + (changed.All(run => run.Before is null) ? "" : ", not in the baseline");
+            yield return DescribeFailure(code,
+                count) + (changed.All(run => run.Before is null) ? "" : ", not in the baseline");
         foreach ((string code, int count) in CountCodes(changed.SelectMany(run => run.ResolvedFailures)))
-            yield return Invariant($"resolved in {Runs(count, "")}: {RunFailureCode.Text(code)}");
+            yield return Invariant($"resolved in {Runs(count)}: {RunFailureCode.Text(code)}");
         // Without a baseline every run is new, so do not repeat that for each set.
         if (check.Baseline.Runs.Count > 0 && changed.Count(run => run.Before is null) is > 0 and { } added)
-            yield return Invariant($"{Runs(added)} new");
+            yield return Invariant($"{RunsAre(added)} new");
         if (changed.Where(run => run.Now is null).ToArray() is [var dropped, ..] removed)
-            yield return $"{Runs(removed.Length)} no longer "
+            yield return $"{RunsAre(removed.Length)} no longer "
                 + (dropped.LostTag is { } tag ? $"checked: the scenario lost the tag '{tag}'" : "in the file");
     }
 
@@ -336,25 +349,27 @@ internal static class CheckText
     }
 
     /// <summary>A failure and the number of runs that have it.</summary>
-    internal static string Wrong(string code, int runs) =>
-        Invariant($"{RunFailureCode.Text(code)} in {Runs(runs, "")}");
+    internal static string DescribeFailure(string code, int runs) =>
+        Invariant($"{RunFailureCode.Text(code)} in {Runs(runs)}");
 
     private static IEnumerable<(string Code, int Count)> CountCodes(IEnumerable<string> codes) =>
         codes.CountBy(code => code).Select(code => (code.Key, code.Value));
 
-    private static string[] RowOf(ChangedMetric moved)
+    private static MetricRow RowOf(ChangedMetric moved)
     {
         int decimals = moved.Metric.Decimals;
         (Estimate before, Estimate now) = moved.Compared;
-        return
-        [
-            moved.Scenario, moved.Set, (moved.Absolute is null ? "" : "absolute ") + moved.Metric.Heading,
-            before.ToValueText(decimals), now.ToValueText(decimals),
-            moved.Metric.Reported(moved.Difference).ToSignedText(decimals),
-            moved.Verdict + (moved.MoreSeeds is { } more ? Invariant($" +{more}") : ""),
-        ];
+        return new(moved.Scenario, moved.Set,
+            Metric: (moved.Absolute is null ? "" : "absolute ") + moved.Metric.Heading,
+            Before: before.ToValueText(decimals), Now: now.ToValueText(decimals),
+            Change: moved.Metric.Reported(moved.Difference).ToSignedText(decimals),
+            Verdict: moved.Verdict + (moved.MoreSeeds is { } more ? Invariant($" +{more}") : ""));
     }
 
-    private static string Runs(int count, string verb = "are") =>
-        Invariant($"{count} {(count == 1 ? "run" : "runs")} {(count == 1 && verb is "are" ? "is" : verb)}").TrimEnd();
+    private static string Runs(int count) => Invariant($"{count} {(count == 1 ? "run" : "runs")}");
+
+    private static string RunsAre(int count) => $"{Runs(count)} {(count == 1 ? "is" : "are")}";
+
+    private sealed record MetricRow(
+        string Scenario, string Set, string Metric, string Before, string Now, string Change, string Verdict);
 }

@@ -14,11 +14,11 @@ internal static class CheckXml
         string file = Path.GetFileName(check.File);
         XElement[] suites =
         [
-            .. check.Unjudged is { } why ? [Suite(file, [Case(file, "all runs", "error",
+            .. check.WhyIncomplete is { } why ? [Suite(file, [Case(file, "all runs", "error",
                 [Incomplete.Text(why), .. check.Failed.Select(note => note.Line)])])] : (XElement[])[],
             .. CheckedSet.List(check).GroupBy(set => set.Scenario).Select(scenario =>
                 Suite(scenario.Key, [.. scenario.Select(set => SetCase(check, set))])),
-            .. check.Found.Select(note => (note.Run.Scenario, Test: Case(note.Run.Scenario,
+            .. check.NewSeedFailures.Select(note => (note.Run.Scenario, Test: Case(note.Run.Scenario,
                     FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}"), "failure", [note.Line])))
                 .Concat(check.NewRuns.Select(run => run.Key).Concat(check.Unfinished)
                     .Select(run => (run.Scenario, run.Set))

@@ -154,17 +154,17 @@ internal sealed class CurrentResults(
         {
             Bounds = bounds,
             Since = snapshots?.Since(withOtherTrace, date) ?? new Dictionary<RunKey, DateOnly>(),
-            Safety = SafetyChange.FindAll(runs, tests, screened),
+            SafetyChanges = SafetyChange.FindAll(runs, tests, screened),
             Findings = [.. (Page?.Results ?? []).SelectMany(ResultText.FindingsOf,
                 (result, finding) => (result.Scenario, finding))],
             Searches = searches,
             HasScreenedChanges =
                 runs.Any(comparedRun => !comparedRun.IsUnchanged && screened.Contains(comparedRun.Key.Scenario)),
             Options = CommandHint.Options(run.Selection, run.Out),
-            Turned = [.. newReversals[false]],
-            TurnedByScenario = reversals.IntersectBy(newReversals[false], entry => entry.Line)
+            ReversedVerdicts = [.. newReversals[false]],
+            ReversalsByScenario = reversals.IntersectBy(newReversals[false], entry => entry.Line)
                 .ToLookup(entry => entry.Scenario, entry => entry.Line),
-            Rejudged = [.. newReversals[true]],
+            ReevaluatedVerdicts = [.. newReversals[true]],
         };
         return check;
 

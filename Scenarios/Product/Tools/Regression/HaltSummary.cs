@@ -58,7 +58,7 @@ internal static class HaltSummary
     private static IEnumerable<string> WithFileSeeds(Check check)
     {
         // The comparison with the baseline then opens with these halts itself.
-        if (check.Safety is [{ IsRise: true, Measure.Metric: var first }, ..]
+        if (check.SafetyChanges is [{ IsRise: true, Measure.Metric: var first }, ..]
             && (first == WindowMetrics.Halted || first == SafetyMeasure.HaltedAtEnd)) yield break;
         ComparedRun[] runs = [.. check.Runs.Where(run => run.Now is not null)];
         ComparedRun[] halted = [.. runs.Where(run => run.Now!.EndsHalted is true || HasUnexpectedHalt(run))];

@@ -144,7 +144,8 @@ internal sealed record HistoryEntry(
             YamlMapping written = LoneScenario.Read(file.Files.Root, scenario.NameInFile);
             string[] planning =
                 [window ?? "", .. sets.Select(run => Plan.BySeed(scenario, run.Set, true)(1).InputHash)];
-            return new Checked(scenario.Name, HashInputs(file, written, planning), Build.ShortOf(Build.Hash), 0, null,
+            return new Checked(scenario.Name, HashInputs(file, written, planning), Build.ShortOf(Build.Hash), Order: 0,
+                Replaces: null,
             [
                 .. from set in sets
                    let key = set.Key with { Seed = 0 }

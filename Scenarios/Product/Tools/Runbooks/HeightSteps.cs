@@ -24,6 +24,9 @@ internal sealed class HeightSteps(RunbookRequest request)
     private readonly FleetSchedule plan = request.Plan;
     private readonly SemanticVersion target = request.Inventory.To;
     private readonly Upgrades.Drain waits = VerifierTiming.DrainTimes;
+
+    /// <summary>Whether the verification nodes restart only once the last old block is sealed, and the execution nodes
+    /// wait for a signal. Otherwise each node restarts by height.</summary>
     private readonly bool drains = request.Timing.Drains;
 
     public SheetPart Upgrade => new("How to upgrade?",
@@ -44,79 +47,93 @@ internal sealed class HeightSteps(RunbookRequest request)
         + $"that exits at the height only with {plan.Previous} and --pause-execution.";
 
     private SheetStep GiveSignal => new(Signal, Actor.Coordinator,
-        "Once the verification operators have reported the following, tell the execution operators to upgrade."
+        Action: "Once the verification operators have reported the following, tell the execution operators to upgrade."
             + (drains ? "" : " Each node upgrades only after its exit at the height, and drops --pause-execution."),
-        null,
+        Command: null,
+        Expected:
         $"All old verification nodes are down. From {Words.Time(waits.Window + waits.Grace)} after the seal of the "
             + "last old block, two may be old or offline.",
+        Otherwise:
         $"Call their operators. Go to '{OldVerifiers}' {Words.Time(waits.LongestWait)} after that seal, or at once if "
             + $"a node has executed the height. If sealing stalls for {Words.Time(waits.Deadline)} before that block "
             + "and you find no cause, have the verification nodes restart anyway.");
 
     private SheetStep Bypass => new(OldVerifiers, Actor.Coordinator,
-        "Give the signal. " + (RepairSteps.OffersEmergency(request)
+        Action: "Give the signal. " + (RepairSteps.OffersEmergency(request)
             ? $"Wait until the last old block is sealed, and two execution nodes on {target} have executed the height. "
-                + $"Then have the consensus operator who stands by {RepairSteps.Emergency} (see the repairs)."
+            + $"Then have the consensus operator who stands by {RepairSteps.Emergency} (see the repairs)."
             : "Emergency sealing then seals the blocks that old verifiers reject, unverified."),
-        NodeScripts.State, "Sealing resumes: LAGGING, and HEALTHY once the verifiers are upgraded.",
-        StallSteps.GoThere);
+        Command: NodeScripts.State,
+        Expected: "Sealing resumes: LAGGING, and HEALTHY once the verifiers are upgraded.",
+        Otherwise: StallSteps.GoThere);
 
     private SheetStep LateDrain => new("Drain the backlog", "all operators, on the coordinator's word",
+        Action:
         $"Turn off all restart scripts and automatic upgrades. {UntilSignal(plan)} Restart each verification node "
             + "with this command.",
-        NodeScripts.Watching($"sealed {Height(1)} && RESTART"),
-        $"They restart within {Words.Time(waits.Window)} after that seal. Go to '{Signal}'.", "Call.");
+        Command: NodeScripts.Watching($"sealed {HeightMinus(1)} && RESTART"),
+        Expected: $"They restart within {Words.Time(waits.Window)} after that seal. Go to '{Signal}'.",
+        Otherwise: "Call.");
 
     private IEnumerable<SheetStep> Announcement()
     {
         if (drains)
         {
             yield return new("Set the stop", Actor.Execution,
-                $"Send this by {request.Clock.Time(StopsSet)}, and report.",
-                NodeScripts.StopAt(Height(0)), "'ok'.", "Call.");
+                Action: $"Send this by {request.Clock.Time(StopsSet)}, and report.",
+                Command: NodeScripts.StopAt(Height), Expected: "'ok'.", Otherwise: "Call.");
         }
 
         yield return new("Raise the log level", Actor.Execution,
-            drains ? "Send this, and report that automatic upgrades are off." : "Send this, and report.",
-            NodeScripts.Admin("set-log-level", "\"info\""), "'ok'.", "Call.");
-        yield return new("Set the boundary", Actor.Governance, $"After those reports, set the version boundary to "
-                + $"{plan.Boundary} for the upgrade height.", null,
-            "It is sealed well before the deadline for cancelling.", "Move the upgrade.");
-        yield return new("Check the boundary", Actor.Execution, "Read the node's log once the boundary is sealed.",
-            null,
-            "'New version beacon found', with the upgrade height as stop_height." + (!drains ? ""
+            Action: drains ? "Send this, and report that automatic upgrades are off." : "Send this, and report.",
+            Command: NodeScripts.Admin("set-log-level", "\"info\""), Expected: "'ok'.", Otherwise: "Call.");
+        yield return new("Set the boundary", Actor.Governance,
+            Action: $"After those reports, set the version boundary to "
+                + $"{plan.Boundary} for the upgrade height.",
+            Command: null, Expected: "It is sealed well before the deadline for cancelling.",
+            Otherwise: "Move the upgrade.");
+        yield return new("Check the boundary", Actor.Execution,
+            Action: "Read the node's log once the boundary is sealed.", Command: null,
+            Expected: "'New version beacon found', with the upgrade height as stop_height." + (!drains ? ""
                 : " Two lines that look like errors confirm the stop: 'cannot set stopHeight' with the old_stop "
-                    + $"stop@{Height(0)}[manual], and 'Cannot change stop boundary'."),
-            "Upgrade no node, start no script, and call.");
+                + $"stop@{Height}[manual], and 'Cannot change stop boundary'."),
+            Otherwise: "Upgrade no node, start no script, and call.");
     }
 
     private IEnumerable<SheetStep> LastChecks()
     {
         if (plan.Steps.Any(step => step.IsScripted))
         {
-            string trigger = drains ? $"sealed {Height(1)}" : $"finalized {Height(ByHeight.Lead(request))}";
+            string trigger = drains ? $"sealed {HeightMinus(1)}" : $"finalized {HeightMinus(ByHeight.Lead(request))}";
             yield return new("Start the restart script", Actor.Verification,
+                Action:
                 "Start it for each node in 'Who does what?', before the deadline for cancelling. Report when it runs, "
                     + "when the old version is down, and when the new one is up.",
-                NodeScripts.Watching($"{trigger} && RESTART"),
-                "A rising height, and then the restart.", "Call. Do not restart by the clock.");
+                Command: NodeScripts.Watching($"{trigger} && RESTART"),
+                Expected: "A rising height, and then the restart.", Otherwise: "Call. Do not restart by the clock.");
         }
 
         string lag = NodeScripts.Watching(Invariant($"lag {MaxLag}"));
-        yield return new("Decide", Actor.Coordinator, "Run this shortly before the deadline for cancelling."
-                + (RepairSteps.OffersEmergency(request) ? " Name a consensus operator who stands by." : ""), lag,
-            Invariant($"A lag of at most {MaxLag} blocks, and all reports."),
+        yield return new("Decide", Actor.Coordinator,
+            Action: "Run this shortly before the deadline for cancelling."
+                + (RepairSteps.OffersEmergency(request) ? " Name a consensus operator who stands by." : ""),
+            Command: lag, Expected: Invariant($"A lag of at most {MaxLag} blocks, and all reports."),
+            Otherwise:
             "Call for missing reports. Have governance cancel or move the upgrade if sealing is live with a larger "
                 + "lag, or if fewer than two execution nodes are ready."
                 + (drains ? " If the lag rises after the deadline, keep to the plan." : ""));
         yield return drains
-            ? new("Check the stop", Actor.Execution, "A restart erases the stop. Unless this height was moved or "
+            ? new("Check the stop", Actor.Execution,
+                Action: "A restart erases the stop. Unless this height was moved or "
                     + "cancelled, send it again after any restart before the height, and as a last check "
-                    + $"{request.Clock.Text(StopsChecked)}.", NodeScripts.StopAt(Height(0)), "'ok'.",
-                $"Send it with {Height(1)}, and at once with {Height(0)}. Call unless both answer 'ok'. "
+                    + $"{request.Clock.Text(StopsChecked)}.",
+                Command: NodeScripts.StopAt(Height), Expected: "'ok'.",
+                Otherwise: $"Send it with {HeightMinus(1)}, and at once with {Height}. Call unless both answer 'ok'. "
                     + UntilSignal(plan))
-            : new("Watch the lag", Actor.Coordinator, "Repeat this until the height.", lag,
-                Invariant($"A lag of at most {MaxLag} blocks."),
+            : new("Watch the lag", Actor.Coordinator,
+                Action: "Repeat this until the height.", Command: lag,
+                Expected: Invariant($"A lag of at most {MaxLag} blocks."),
+                Otherwise:
                 $"Order '{LateDrain.Name}'. If three verification nodes have already restarted, it is too late: keep "
                     + "to the plan, and expect a stall.");
     }
@@ -127,33 +144,39 @@ internal sealed class HeightSteps(RunbookRequest request)
         {
             yield return GiveSignal;
             yield return new("Upgrade the execution nodes", Actor.Execution,
-                "Run this only on the coordinator's signal: one earlier node can halt sealing. Leave out "
-                    + "--pause-execution.", NodeScripts.Watching($"executed {Height(1)} && RESTART"),
-                "The node restarts.", "Call.");
+                Action: "Run this only on the coordinator's signal: one earlier node can halt sealing. Leave out "
+                    + "--pause-execution.",
+                Command: NodeScripts.Watching($"executed {HeightMinus(1)} && RESTART"), Expected: "The node restarts.",
+                Otherwise: "Call.");
         }
 
         string nodes = drains ? "access nodes" : "the nodes that have no restart script";
         yield return new("Finish the upgrade", Actor.All,
-            $"Restart {nodes} as 'Who does what?' says. Check every upgraded node.", NodeScripts.State,
-            $"HEALTHY, with {target}, once two execution nodes have loaded their state.",
-            RepairSteps.AfterLastCheck(request));
+            Action: $"Restart {nodes} as 'Who does what?' says. Check every upgraded node.",
+            Command: NodeScripts.State,
+            Expected: $"HEALTHY, with {target}, once two execution nodes have loaded their state.",
+            Otherwise: RepairSteps.AfterLastCheck(request));
     }
 
     private IEnumerable<SheetStep> Restores()
     {
         yield return new("Restore an execution node", Actor.Owner,
+            Action:
             $"Never start {target} on a backup from before the height, even days later. Start {plan.Previous}, wait "
                 + $"until it stops at the height, and then start {target}"
-                + (drains ? ", but not before the signal." : "."), NodeScripts.State,
-            "HEALTHY. Then take a new backup, when the coordinator calls it.",
-            "Repeat the check while it prints LAGGING, or else call.");
+                + (drains ? ", but not before the signal." : "."),
+            Command: NodeScripts.State, Expected: "HEALTHY. Then take a new backup, when the coordinator calls it.",
+            Otherwise: "Repeat the check while it prints LAGGING, or else call.");
         yield return new("Join, or restore a verification node", Actor.Owner,
-            $"Start {target} from a root snapshot or backup that was taken after the height was sealed.",
-            NodeScripts.State, "HEALTHY.", "Repeat the check while it prints LAGGING, or else call.");
+            Action: $"Start {target} from a root snapshot or backup that was taken after the height was sealed.",
+            Command: NodeScripts.State, Expected: "HEALTHY.",
+            Otherwise: "Repeat the check while it prints LAGGING, or else call.");
     }
 
+    private string Height => HeightMinus(0);
+
     /// <summary>A height before the upgrade height, or a blank that no command accepts.</summary>
-    private string Height(long lead) => (request.Height, lead) switch
+    private string HeightMinus(long lead) => (request.Height, lead) switch
     {
         ({ } known, _) => Invariant($"{Math.Max(1, known - lead)}"),
         (_, 0) => "HEIGHT",

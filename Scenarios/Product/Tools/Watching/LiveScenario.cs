@@ -314,7 +314,7 @@ internal sealed class LiveScenario
     /// </summary>
     private static ParameterSet? Find(Scenario scenario, string set)
     {
-        if (scenario.Grid is not null || scenario.Arms.Count > 0) return scenario.Sets[0];
+        if (scenario.Grid is not null || scenario.IsArmStudy) return scenario.Sets[0];
         if (scenario.Map?.Text is { } map)
         {
             if (LevelOf(map.X) is not { } x || LevelOf(map.Y) is not { } y) return null;

@@ -169,7 +169,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         var loaded = ScenarioRuns.LoadWithVariants(draft.Scenario,
             draft.Plan.Select(run => run.Scenario).Where(other => other != draft.Scenario).Distinct(), draft.Plan,
             run => keys.Contains(run.Key) ? finished[KeyOf(run)].Record : null,
-            [.. runs.Select(run => new FinishedRun(run, 0, finished[KeyOf(run)].Failure, false))], null);
+            [.. runs.Select(run => new FinishedRun(run, Deliveries: 0, finished[KeyOf(run)].Failure, IsReused: false))],
+            null);
         loaded = loaded.WithControl(run => finished.GetValueOrDefault(KeyOf(run)).Record ?? records.Find(run));
         PageReport page = new(draft.Plan, draft.IsOriginal
             ? CommandHint.OfPage(options)

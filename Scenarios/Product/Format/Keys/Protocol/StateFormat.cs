@@ -97,7 +97,8 @@ internal static class StateFormat
     public static readonly YamlShape<WrittenState> Shape = new EitherShape<WrittenState>(
         "a mapping with a view and a final view, or the path of a protocol snapshot",
         new MappedShape<string, WrittenState>(
-            Path, (_, node) => new WrittenState(0, null, false, null, node.At) { File = (YamlScalar)node }),
+            Path, (_, node) => new WrittenState(Views: 0, StakingViews: null, IsFallback: false, EndsInSeconds: null,
+                node.At) { File = (YamlScalar)node }),
         null, new Section<WrittenState>("state", [View, Final, Phase, StakingEnds, EndsIn], Build));
 
     private static WrittenState Build(SectionReader at)

@@ -45,7 +45,8 @@ internal static class AxisFormat
             throw at.Error("an 'input' has its levels under 'values', such as 'values: [1s, 2s]'", Share, Input);
         ScenarioFormat.RejectSameNames("level", at.Get(Levels), value => value);
         IEnumerable<WrittenLevel> levels = at.Get(Levels)
-            .Select(value => new WrittenLevel(value.Text, $"{name}={value.Text}", null, null, null) { Value = value });
+            .Select(value => new WrittenLevel(value.Text, $"{name}={value.Text}", Set: null, Fault: null,
+                Liar: null) { Value = value });
         return new WrittenAxis(name, false, [.. levels]) { Input = at.Get(Input) };
     }
 
@@ -84,7 +85,7 @@ internal static class AxisFormat
         {
             if (levels.Exists(level => level.Name == set.Text))
                 throw set.At.Error($"set '{set.Text}' is listed twice");
-            levels.Add(new WrittenLevel(set.Text, set.Text, set, null, null));
+            levels.Add(new WrittenLevel(set.Text, set.Text, set, Fault: null, Liar: null));
         }
 
         return levels;

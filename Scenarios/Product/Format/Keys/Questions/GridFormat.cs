@@ -106,8 +106,10 @@ internal static class GridFormat
 
     private static readonly Field<IReadOnlyList<GridLayer>> Strategies = new("strategies", Applies.Always,
         new ListShape<GridLayer>("a list of at least one strategy", new Section<GridLayer>("a grid strategy",
-            [Column, Upgrade, Protocol], at => new GridLayer(at.Get(Column), null, null, at.Layer(Upgrade),
-                at.Layer(Protocol), [])), 1, MaxStrategies), "The columns: the upgrade strategies to compare.", true);
+            [Column, Upgrade, Protocol], at => new GridLayer(at.Get(Column), Class: null, Nodes: null,
+                at.Layer(Upgrade),
+                at.Layer(Protocol), Faults: [])), 1, MaxStrategies), "The columns: the upgrade strategies to compare.",
+                true);
 
     private static readonly Field<IReadOnlyList<GridLayer>> Cases = new("cases", Applies.Always,
         new ListShape<GridLayer>("a list of at least one case", new Section<GridLayer>("a grid case",
@@ -153,7 +155,8 @@ internal static class GridFormat
     private static WrittenGrid Build(SectionReader at)
     {
         WrittenGrid grid = new(at.At, at.Has(Role) ? at.Get(Role) : null, at.Get(Strategies),
-            at.Or(Cases, [new GridLayer(new YamlScalar(at.At, "all", false), null, null, null, null, [])]),
+            at.Or(Cases, [new GridLayer(new YamlScalar(at.At, "all", false), Class: null, Nodes: null, Upgrade: null,
+                Protocol: null, Faults: [])]),
             at.Or(Sensitivities, []), at.Or(Scoreboard, []));
         RejectSameNames("strategies", grid.Strategies.Select(strategy => strategy.Name));
         RejectSameNames("cases", grid.Cases.Select(layer => layer.Name));

@@ -93,7 +93,7 @@ public sealed class CheckFilesTests
         Check check = new("s.yaml", new DateOnly(2026, 12, 24), Baseline.None, [], [], [])
         {
             Failed = [broken],
-            Unjudged = "FlowSim is wrong",
+            WhyIncomplete = "FlowSim is wrong",
         };
         using MemoryStream xml = new();
         CheckXml.Write(xml, check);

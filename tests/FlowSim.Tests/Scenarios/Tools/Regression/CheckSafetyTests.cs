@@ -70,7 +70,7 @@ public sealed class CheckSafetyTests
 
     [Test]
     public void Runs_that_halt_first_show_no_fall_in_divergence() => Assert.That(
-        Of(12, _ => [(Share, 0.5), ("halted", 0)], _ => [(Share, 0), ("halted", 1)]).Safety
+        Of(12, _ => [(Share, 0.5), ("halted", 0)], _ => [(Share, 0), ("halted", 1)]).SafetyChanges
             .Single(change => change.Measure.Metric == RateMetrics.DivergedRun).IsSignificant, Is.False);
 
     [Test]
@@ -94,7 +94,7 @@ public sealed class CheckSafetyTests
         Check check = Of(2, _ => [("diverged-executors", 0), ("sealing-lost", 5)],
             _ => [(Share, 0.5), ("halted", 1), ("diverged-nodes", 5), ("diverged-executors", 1),
                 ("sealing-lost", new CensoredValue(90, CensoringKind.AtLeast))]);
-        Assert.That(check.Safety.Select(change => change.What), Is.EqualTo((string[])
+        Assert.That(check.SafetyChanges.Select(change => change.What), Is.EqualTo((string[])
         [
             "runs that ended halted or stalled rose from 0 of 2 to 2 of 2",
             "execution nodes that detected their divergence rose from 0 to 2",
@@ -106,10 +106,10 @@ public sealed class CheckSafetyTests
     {
         Check check = Of(20, seed => [("finality-p50", 2), ("lost-views", 50 + seed)],
             seed => [("finality-p50", seed % 5 < 3 ? 2.5 : 1.5), ("lost-views", 1)], decides: "finality-p50");
-        Assert.That(check.Moved.Select(change => (change.Metric.Name, change.VerdictKind)),
+        Assert.That(check.ChangedMetrics.Select(change => (change.Metric.Name, change.VerdictKind)),
             Is.EqualTo(new[] { ("finality-p50", VerdictKind.Undecided), ("lost-views", VerdictKind.Better) }));
         Assert.That(CheckText.Answer(check), Does.Contain("; inconclusive: ").And.Not.Contain("better"));
-        Assert.That(CheckText.Moved(check, max: 0)!.Rows.Single()[2], Does.StartWith("finality-p50"));
+        Assert.That(CheckText.TabulateChanges(check, max: 0)!.Rows.Single()[2], Does.StartWith("finality-p50"));
     }
 
     [Test]
@@ -117,13 +117,13 @@ public sealed class CheckSafetyTests
     {
         Check check = Of(10, _ => [("finality-p50", 2)], seed => [("finality-p50", seed < 4 ? 9 : 2.3)],
             decides: "finality-p50");
-        ChangedMetric moved = check.Moved.Single();
+        ChangedMetric moved = check.ChangedMetrics.Single();
         Assert.That((moved.VerdictKind, moved.IsLikelyLoss), Is.EqualTo((VerdictKind.Undecided, true)));
         using MemoryStream xml = new();
         CheckXml.Write(xml, check);
         string[] texts =
         [
-            CheckText.Answer(check), CheckText.Moved(check)!.Rows.Single()[^1],
+            CheckText.Answer(check), CheckText.TabulateChanges(check)!.Rows.Single()[^1],
             System.Text.Encoding.UTF8.GetString(xml.ToArray()), CheckSummary.ValuesOf(check).Pictures.Single().Caption,
         ];
         Assert.That(texts, Is.All.Contain("likely worse").And.All.Not.Contain("inconclusive"));
@@ -135,7 +135,7 @@ public sealed class CheckSafetyTests
     {
         Check check = Of(10, _ => [("finality-p50", 2)], seed => [("finality-p50", seed < 4 ? 9 : 2.3)],
             decides: "finality-p50");
-        ChangedMetric likely = check.Moved.Single();
+        ChangedMetric likely = check.ChangedMetrics.Single();
         ChangedMetric censored =
             likely with { Set = "b", VerdictKind = VerdictKind.Incomplete, Difference = likely.Now with { Low = -1 } };
         Assert.That(Clauses(censored), Is.EqualTo((string[])["censored"]));
@@ -144,7 +144,8 @@ public sealed class CheckSafetyTests
             Is.EqualTo((string[])["worse"]));
 
         IEnumerable<string> Clauses(params ChangedMetric[] moved) =>
-            CheckText.Answer(check with { Moved = moved }).Split("; ").Skip(1).Select(clause => clause.Split(':')[0]);
+            CheckText.Answer(check with { ChangedMetrics = moved }).Split("; ").Skip(1)
+                .Select(clause => clause.Split(':')[0]);
     }
 
     private static Check Of(int seeds, Func<int, (string, CensoredValue)[]> before,
@@ -158,7 +159,7 @@ public sealed class CheckSafetyTests
         });
         return new Check("s.yaml", default, Baseline.None with { Runs = [.. runs.Select(run => run.Before!)] }, runs,
             tests.Moved, [])
-        { Safety = SafetyChange.FindAll(runs, tests, new HashSet<string>()) };
+        { SafetyChanges = SafetyChange.FindAll(runs, tests, new HashSet<string>()) };
 
         static BaselineRun Line(int seed, string digest, Func<int, (string, CensoredValue)[]> values) => new(
             new RunKey("s", "hcu", (ulong)seed), "", digest, [], [],
