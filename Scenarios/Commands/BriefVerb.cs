@@ -142,8 +142,11 @@ internal static class BriefVerb
             if (parsed.GetValue(height) is { } text)
             {
                 if (request.Strategy is not ByHeight) throw new ScenarioException("--height requires --strategy hcu");
-                request = request with { Height = CommandLine.Number("--height", text, min: 1, long.MaxValue,
-                    otherwise: 0) };
+                request = request with
+                {
+                    Height = CommandLine.Number("--height", text, min: 1, long.MaxValue,
+                    otherwise: 0)
+                };
             }
 
             if (parsed.GetValue(affected) is { } share)

@@ -15,7 +15,8 @@ internal sealed record WrittenLiveChange(
     /// <summary>The selector of the nodes that get a role's settings.</summary>
     public WrittenSelector NodesOf(Role role) =>
         (Nodes ?? new WrittenSelector(Source.At, Names: null, Role: null, Region: null, Operator: null, Count: null,
-            SharePerMillion: null)) with { Role = role };
+            SharePerMillion: null)) with
+        { Role = role };
 
     public SourcePosition PlaceOf(LiveSetting setting) =>
         ((YamlMapping)Source.Find("values")!).Find(LiveText.NameOf(setting))!.At;

@@ -98,7 +98,8 @@ internal static class StateFormat
         "a mapping with a view and a final view, or the path of a protocol snapshot",
         new MappedShape<string, WrittenState>(
             Path, (_, node) => new WrittenState(Views: 0, StakingViews: null, IsFallback: false, EndsInSeconds: null,
-                node.At) { File = (YamlScalar)node }),
+                node.At)
+            { File = (YamlScalar)node }),
         null, new Section<WrittenState>("state", [View, Final, Phase, StakingEnds, EndsIn], Build));
 
     private static WrittenState Build(SectionReader at)

@@ -46,7 +46,8 @@ internal static class AxisFormat
         ScenarioFormat.RejectSameNames("level", at.Get(Levels), value => value);
         IEnumerable<WrittenLevel> levels = at.Get(Levels)
             .Select(value => new WrittenLevel(value.Text, $"{name}={value.Text}", Set: null, Fault: null,
-                Liar: null) { Value = value });
+                Liar: null)
+            { Value = value });
         return new WrittenAxis(name, false, [.. levels]) { Input = at.Get(Input) };
     }
 
