@@ -195,7 +195,7 @@ public sealed class AllErrorsTests
     [Test]
     public void The_rules_that_are_skipped_exist()
     {
-        var parts = PrivateFields.ReadStatic<(string Path, string[] Rules)[]>(typeof(Draft), "Parts");
+        var parts = PrivateFields.ReadStatic<(string Path, string[] Rules)[]>(typeof(Draft), "RemovableParts");
         var skippable = PrivateFields.ReadStatic<(string Rule, string[] Rules)[]>(typeof(Draft), "Skippable");
         IEnumerable<string> skipped = parts.SelectMany(part => part.Rules)
             .Concat(skippable.SelectMany(entry => entry.Rules.Append(entry.Rule)));

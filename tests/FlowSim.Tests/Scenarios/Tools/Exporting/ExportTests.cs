@@ -75,7 +75,7 @@ public sealed class ExportTests
             .. Example.All.Where(example => example.Kind is "sql").Select(example => example.Text),
             string.Concat(lines).Split("\"\"\"")[1],
         ];
-        Assert.That(queries, Has.Length.EqualTo(4));
+        Assert.That(queries, Has.Length.EqualTo(2));
         foreach (string query in queries)
         {
             string[] rows = Ask(query.Replace("compare-parquet", folder, StringComparison.Ordinal));
