@@ -52,9 +52,10 @@ internal static partial class MetricFamilies
         MetricDefinition pattern = PatternOf(family[0]);
         if (CaseKinds().IsMatch(family[0].Meaning))
         {
-            string cases = string.Join("; ", family.Select(metric => CaseKinds().Match(metric.Meaning).Value));
+            string cases = string.Join(' ', family.Select(metric =>
+                $"`{metric.Name}` counts {CaseKinds().Match(metric.Meaning).Value}."));
             return Row(string.Join(", ", family.Select(NameOf)),
-                pattern with { Meaning = $"{pattern.Meaning} In turn, they count these kinds: {cases}." });
+                pattern with { Meaning = $"{pattern.Meaning} {cases}" });
         }
 
         if (!IsPerMessageKind(family[0])) return Row(NameOf(pattern), pattern);
