@@ -6,11 +6,11 @@ namespace FlowSim.Tests.Architecture;
 /// <summary>Every package is locked, and used by whoever asks for it.</summary>
 public sealed class PackageTests
 {
-    /// <summary>Packages that are no library: natives held at one version, test runners, analyzers.</summary>
+    /// <summary>Packages that no source uses: dependencies held at one version, test runners, analyzers.</summary>
     private static readonly string[] WithoutNamespace =
     [
         "SkiaSharp.HarfBuzz", "SkiaSharp.NativeAssets.Linux.NoDependencies", "HarfBuzzSharp.NativeAssets.Linux",
-        "NUnit3TestAdapter", "NUnit.Analyzers", "Microsoft.NET.Test.Sdk",
+        "WebDriverBiDi", "NUnit3TestAdapter", "NUnit.Analyzers", "Microsoft.NET.Test.Sdk",
     ];
 
     /// <summary>Packages that are called otherwise than what they hold.</summary>
