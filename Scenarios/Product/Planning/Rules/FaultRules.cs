@@ -19,8 +19,8 @@ internal static class FaultRules
         foreach ((WrittenFault.AtNodes text, NodeFault fault) in
             resolved.Scenario.Faults.OfType<WrittenFault.AtNodes>().Zip(resolved.NodeFaults))
         {
-            if (!fault.Effect.IsDown || (!resolved.IsResolvedForSeed && Selectors.Vary(text.Who, resolved.Scenario)))
-                continue;
+            bool areNodesUnknown = !resolved.IsResolvedForSeed && Selectors.Vary(text.Who, resolved.Scenario);
+            if (!fault.Effect.IsDown || areNodesUnknown) continue;
             foreach ((WrittenFault earlier, NodeFault other) in crashes)
                 RejectOverlap(text, fault, earlier, other, resolved.Nodes);
             crashes.Add((text, fault));
@@ -31,6 +31,7 @@ internal static class FaultRules
     public static bool Collide(WrittenFault.AtNodes nodes, WrittenFault.AtNodes other) =>
         Touch(nodes.During, other.During) && IsCrash(nodes) && IsCrash(other);
 
+    /// <summary>Builds the fault for no nodes, only to see whether its effect is a crash.</summary>
     private static bool IsCrash(WrittenFault.AtNodes text) => text.Make(text.During, new NodeSet(0, [])).Effect.IsDown;
 
     private static bool Touch(Window window, Window other) => window.From <= other.Until && other.From <= window.Until;
@@ -70,6 +71,7 @@ internal static class FaultRules
     /// larger fraction of the run, which biases the comparison against that set.</remarks>
     public static IEnumerable<Note> UnequalLengths(PlannedRun[] sets)
     {
+        // Skip runs of a fixed time, and maps and grids.
         if (sets[0].Scenario is not { Map: null, Grid: null, Length.Time: null }) yield break;
         (PlannedRun first, PlannedRun last) = (sets.MinBy(run => run.End)!, sets.MaxBy(run => run.End)!);
         (SimTime shortest, SimTime longest) = (first.End, last.End);
