@@ -53,7 +53,7 @@ internal static class ResultsTable
         IEnumerable<KeyRow> rows =
             table.Rows.Select((row, i) => new KeyRow(row[0]) { Group = table.Groups.ElementAtOrDefault(i) ?? "" });
         return new KeyTable(MetricFormatter.InLowerCase(table.Title), [.. rows],
-            [.. columns.Skip(1)], [.. descriptions.OwnNotes(table)])
+            [.. columns.Skip(1)], [.. table.Notes.Skip(table.SetNotes)])
         { Corner = table.Header[0], Sets = [.. descriptions.NamedIn([table])] };
     }
 }

@@ -129,15 +129,12 @@ internal sealed class SetDescriptions(ScenarioResult result)
         .Intersect(ByName.Keys).Select(name => new LabelledLine(name, ByName[name]));
 
     /// <summary>Adds a note to the first table for each described set that the tables name.</summary>
-    public IReadOnlyList<SummaryTable> Noted(IReadOnlyList<SummaryTable> tables) => tables.Count == 0 ? [] :
-    [
-        tables[0] with { Notes = [.. NamedIn(tables).Select(set => set.InOneText), .. tables[0].Notes] },
-        .. tables.Skip(1),
-    ];
-
-    /// <summary>A table's notes without those that <see cref="Noted"/> added.</summary>
-    public IEnumerable<string> OwnNotes(SummaryTable table) =>
-        table.Notes.Except(ByName.Select(set => new LabelledLine(set.Key, set.Value).InOneText));
+    public IReadOnlyList<SummaryTable> Noted(IReadOnlyList<SummaryTable> tables)
+    {
+        if (tables is not [var first, ..]) return [];
+        string[] notes = [.. NamedIn(tables).Select(set => set.InOneText)];
+        return [first with { Notes = [.. notes, .. first.Notes], SetNotes = notes.Length }, .. tables.Skip(1)];
+    }
 
     private static bool HasName(string text, string name) =>
         name.Length > 0 && Regex.IsMatch(text, $@"(?<![\w.-]){Regex.Escape(name)}(?!\.?[\w-])");

@@ -8,6 +8,10 @@ internal static class PlainTable
     /// <summary>Separates a row's group from its label: <c>execution nodes: restore</c>.</summary>
     public static readonly RichText GroupMark = ": ";
 
+    /// <summary>Separates counts from their rate, which must be the cell's first figure. Here it becomes the spaces
+    /// that line up the rates of a column.</summary>
+    public static readonly RichText RateMark = " = ";
+
     private const int Gap = 3;
     private const int MinLabel = 16;
 
@@ -15,8 +19,6 @@ internal static class PlainTable
     public static void Write(TextWriter text, SummaryTable table, int width)
     {
         List<(string[] Cells, Tone Tone)> lines = Lines(table);
-        for (int column = 1; column < table.Header.Count; column++)
-            AlignRates(lines.Select(line => line.Cells), column);
         int[] widths = [.. table.Header.Select((_, column) => lines.Max(line => line.Cells[column].Length))];
         // Narrow the gap and wrap the labels before splitting the table into blocks.
         int room = width - widths.Skip(1).Sum(columnWidth => columnWidth + Gap - 1);
@@ -63,9 +65,12 @@ internal static class PlainTable
         List<(string[], Tone)> lines = [([.. table.Header], Tone.Plain)];
         string? group = null;
         string[] parentPrefix = [];
-        foreach ((int i, IReadOnlyList<RichText> row) in table.Cells.Index())
+        IReadOnlyList<IReadOnlyList<RichText>> rows = table.Cells;
+        int[] rateEnds =
+            [.. table.Header.Select((_, column) => rows.Select(row => RateEnd(row[column])).DefaultIfEmpty().Max())];
+        foreach ((int i, IReadOnlyList<RichText> row) in rows.Index())
         {
-            string[] path = row[0].SplitAt(GroupMark), cells = [.. row.Skip(1).Select(cell => cell.Text)];
+            string[] path = row[0].SplitAt(GroupMark), cells = [.. row.Zip(rateEnds, AlignRate).Skip(1)];
 
             // A row whose label extends that of the grouped row above it is a part of that row.
             bool isPart =
@@ -81,13 +86,10 @@ internal static class PlainTable
         return lines;
     }
 
-    /// <summary>Pads the cells of the form <c>3/7 = 43% (10-82)</c> so that their rates line up.</summary>
-    private static void AlignRates(IEnumerable<string[]> lines, int column)
-    {
-        (string[] Line, string[] Parts)[] rates = [.. lines.Skip(1).Select(line => (line, line[column].Split(' ')))
-            .Where(cell => cell.Item2 is [_, "=", _, _])];
-        int width = rates.Select(cell => cell.Parts[0].Length + cell.Parts[2].Length).DefaultIfEmpty().Max() + 1;
-        foreach ((string[] line, string[] parts) in rates)
-            line[column] = $"{parts[0]}{parts[2].PadLeft(width - parts[0].Length)} {parts[3]}";
-    }
+    /// <summary>The width of a cell's counts and rate together; 0 without a rate.</summary>
+    private static int RateEnd(RichText cell) =>
+        cell.SplitAt(RateMark) is [var counts, _] ? counts.Length + cell.Figures.First().Amount.Text.Length : 0;
+
+    private static string AlignRate(RichText cell, int end) =>
+        string.Join(new string(' ', 1 + end - RateEnd(cell)), cell.SplitAt(RateMark));
 }

@@ -41,6 +41,9 @@ internal sealed record SummaryTable(
     /// <summary>The heading above each row, as Results prints it; empty for none.</summary>
     internal IReadOnlyList<string> Groups { get; init; } = [];
 
+    /// <summary>How many of the first <see cref="Notes"/> describe sets.</summary>
+    internal int SetNotes { get; init; }
+
     /// <summary>The estimate that each cell shows, if any; empty unless it is a sweep's grid in Results.</summary>
     internal IReadOnlyList<EstimateKey?[]> Keys { get; init; } = [];
 

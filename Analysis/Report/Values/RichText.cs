@@ -56,6 +56,9 @@ internal sealed class RichText : IEquatable<RichText>
         return at < 0 ? [Text] : [new RichText(pieces[..at]).Text, .. new RichText(pieces[(at + 1)..]).SplitAt(mark)];
     }
 
+    /// <summary>Whether a mark was added. Words that only read like it do not count.</summary>
+    public bool Has(RichText mark) => SplitAt(mark) is not [_];
+
     public void AppendLiteral(string words) => pieces.Add(new Piece(words));
 
     public void AppendFormatted(object? value, string? format = null) => pieces.AddRange(value switch
