@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report;
 /// <param name="isDetailed">Whether changes are in the metric's unit, and each set keeps its own interval.</param>
 internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 {
-    public const string Unmeasured = "-", NotReached = "not reached", NeverSettles = "unsettled";
+    public const string Unmeasured = "-", NotReached = "not reached";
 
     public const string LimitMet = "meets limit", LimitBroken = "breaks limit", LimitOpen = "may break limit";
 
@@ -61,7 +61,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private BlockRow WithValue(string label, EstimateKey key)
     {
         BlockRow row = new(label, Unmeasured) { Key = key };
-        if (Placeholder(key) is { } placeholder) return row with { Value = placeholder };
+        if (Placeholder(key) is var (text, term)) return row with { Value = text, Term = term };
         if (CellOf(key) is not { } cell) return row;
         return row with
         {
@@ -75,13 +75,15 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     /// <summary>The text that replaces a misleading value, such as <c>not reached</c>; null to print the
     /// value.</summary>
-    private string? Placeholder(EstimateKey key)
+    private (string Text, BlockTerm? Term)? Placeholder(EstimateKey key)
     {
-        if (result.IsCancelled(key.Set, key.Condition)) return ContrastText.NotTested;
+        if (result.IsCancelled(key.Set, key.Condition)) return (ContrastText.NotTested, null);
         if (!RunPeriods.Has(key.Metric)) return null;
         if (SamplePeriods.Of(result, key.Set, key.Condition) is not { IsDisturbed: true } sample) return null;
-        if (key.Metric is RunPeriods.RecoveryLength && 2 * sample.UnsteadyRuns >= sample.Runs) return NeverSettles;
-        return PeriodMetrics.Find(key.Metric)?.Period is Period.After && sample.AfterFrom is null ? NotReached : null;
+        if (key.Metric is RunPeriods.RecoveryLength && 2 * sample.UnsteadyRuns >= sample.Runs)
+            return (BlockTerm.Unsettled.Word, BlockTerm.Unsettled);
+        bool isUnreached = PeriodMetrics.Find(key.Metric)?.Period is Period.After && sample.AfterFrom is null;
+        return isUnreached ? (NotReached, null) : null;
     }
 
     private KeyCell? CellOf(EstimateKey key)
@@ -123,7 +125,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private BlockRow VersusBaseline(BlockRow row, Contrast? change, bool isInPercent)
     {
         if (change is null) return row;
-        if (!ComparesLevels) row = row with { Verdict = ContrastText.Word(change) };
+        if (!ComparesLevels) row = row with { Verdict = ContrastText.Word(change), Term = ContrastText.TermOf(change) };
         if (!ComparesLevels && row.Tone is Tone.Plain) row = row with { Tone = ContrastText.ToneOf(change) };
         if (!HasChange(row, change)) return row;
         return WithChange(row, isInPercent ? PairedChange.Relative(change) : PairedChange.Absolute(ForDisplay(change)));

@@ -3,6 +3,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Explains the marks and terms that a table uses.</summary>
 internal static class KeyLegend
 {
+    /// <summary>A glossary. An entry is listed wherever its mark is printed, be it in a cell, a heading, a metric's
+    /// name or a note, so the printed text itself selects it.</summary>
     private static readonly (string Mark, string Meaning)[] Entries =
     [
         ("≥", "≥ Lower bound: the runs halted, ended or otherwise did not show all of it."),
@@ -19,26 +21,14 @@ internal static class KeyLegend
         ("exposed start", "An exposed start lets a node execute blocks that its software may get wrong."),
     ];
 
-    /// <summary>The words that only the cells of blocks have.</summary>
-    private static readonly (string Word, string Meaning)[] InBlocks =
-    [
-        (ContrastText.Ahead, "a significant gain in most runs, which may be smaller than the margin."),
-        (ContrastText.Behind, "a significant loss in most runs, which may be smaller than the margin."),
-        (ContrastText.Likely, "the CI is beyond the margin; a verdict needs more seeds."),
-        (ContrastText.Small, "the CI is within the margin; a verdict needs more seeds."),
-        ("censored", "halts, losses or the end of the runs hid the difference."),
-        ("mixed", "typical runs differ one way, and the mean the other."),
-        (BlockRows.NeverSettles, "at least half of the runs never settle."),
-    ];
-
     public static IEnumerable<string> Describe(IReadOnlyList<ResultBlock> blocks)
     {
         BlockRow[] rows = [.. blocks.SelectMany(block => block.Rows)];
         string cells = string.Join('\n', rows.SelectMany(row => row.Cells));
         // A set's name may contain any word.
         string marks = string.Concat(rows.SelectMany(row => row.Label).Where(letter => !char.IsAscii(letter)));
-        IEnumerable<string> words = InBlocks.Where(entry => cells.Contains(entry.Word))
-            .Select(entry => $"{entry.Word}: {entry.Meaning}");
+        IEnumerable<string> words = BlockTerm.All.Where(term => rows.Any(row => row.Term == term))
+            .Select(term => $"{term.Word}: {term.Meaning}");
         IEnumerable<string> around = blocks.SelectMany(block => block.Notes.Prepend(block.Title));
         return Describe(string.Join('\n', [cells, marks, .. around])).Concat(words);
     }

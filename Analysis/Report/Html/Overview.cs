@@ -50,7 +50,7 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone)
 
     public static SetBadge Of(ScenarioResult result, string set)
     {
-        (string rank, Tone tone) = RankOf(result, set);
+        (string rank, Tone tone, _) = RankOf(result, set);
         RowProblem symptoms = new(SymptomLabel.Format(result.AvoidableSymptomsOf(set)), CountsRuns: true);
         return tone is Tone.Bad
             ? new SetBadge(set, "", Tone.Plain) { Listed = [new(rank, CountsRuns: false), symptoms] }
@@ -60,30 +60,32 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone)
     /// <summary>Puts a set's rank before the problems in its row.</summary>
     public static ChartRow Ranked(ScenarioResult result, string set, ChartRow row)
     {
-        (string rank, Tone tone) = RankOf(result, set);
+        (string rank, Tone tone, bool isOpen) = RankOf(result, set);
         SetPlace? place = result.Decision?.PlaceOf(set).Place;
         if (place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed) rank = ResultTables.PlaceText(place.Value);
-        if (place >= SetPlace.Halts) (rank, tone) = ("ruled out", Tone.Plain);
-        if (rank is "" or "unbeaten" or "not yet ruled out" or ContrastText.NotTested) return row;
+        else if (place >= SetPlace.Halts) (rank, tone) = ("ruled out", Tone.Plain);
+        else if (isOpen) return row;
         if (result.Conditions.Count > 1 || result.Decides.Count > 1) rank += " overall";
         if (tone is Tone.Bad) return row with { Listed = [new(rank, CountsRuns: false), .. row.Listed] };
         return row with { Badge = ChartRow.Joined(rank, row.Badge), Tone = row.Problems is "" ? tone : Tone.Plain };
     }
 
     /// <remarks>Symptoms replace a rank that they decided, or that is still open.</remarks>
-    private static (string, Tone) RankOf(ScenarioResult result, string set)
+    private static (string Text, Tone Tone, bool IsOpen) RankOf(ScenarioResult result, string set)
     {
         if (result.Committees?.FirstOrDefault(committee => committee.Set == set) is { } size)
-            return (CommitteeText.Standing(size), CommitteeText.ToneOf(size));
-        return result.Decision?.Ranking.FirstOrDefault(placedSet => placedSet.Set == set) switch
         {
-            null => ("", Tone.Plain),
-            var placedSet when result.AvoidableSymptomsOf(set).Any()
-                && (placedSet.Place >= SetPlace.Halts || result.Decision.NotRuledOut.Count > 0) => ("", Tone.Bad),
-            _ when ResultTables.ToneOf(result, set) is Tone.Good =>
-                ($"★ {ResultTables.PlaceText(result, set)}", Tone.Good),
-            _ => (ResultTables.PlaceText(result, set), ResultTables.ToneOf(result, set)),
-        };
+            return (CommitteeText.Standing(size), CommitteeText.ToneOf(size),
+                size is { Exclusion: null, MeetsLimits: not true });
+        }
+
+        if (result.Decision?.Ranking.FirstOrDefault(placedSet => placedSet.Set == set) is not { } placed)
+            return ("", Tone.Plain, true);
+        bool showsSymptoms = placed.Place >= SetPlace.Halts || result.Decision.NotRuledOut.Count > 0;
+        if (showsSymptoms && result.AvoidableSymptomsOf(set).Any()) return ("", Tone.Bad, true);
+        (string text, bool isOpen) = ResultTables.Standing(result, set);
+        Tone tone = ResultTables.ToneOf(result, set);
+        return tone is Tone.Good ? ($"★ {text}", tone, false) : (text, tone, isOpen);
     }
 }
 

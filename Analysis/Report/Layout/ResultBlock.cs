@@ -54,6 +54,9 @@ internal sealed record BlockRow(string Label, string Value)
     [JsonIgnore]
     public EstimateKey? Key { get; init; }
 
+    /// <summary>The term in its value or verdict; null for none.</summary>
+    internal BlockTerm? Term { get; init; }
+
     /// <inheritdoc cref="KeyCell.IsZeroByConstruction"/>
     internal bool IsZeroByConstruction { get; init; }
 

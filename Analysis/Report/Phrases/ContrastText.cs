@@ -17,18 +17,16 @@ internal static class ContrastText
 
     public const string NotTested = "not tested", Unpaired = "unpaired";
 
-    public const string Likely = "likely", Small = "small", Ahead = "ahead", Behind = "behind";
-
     /// <summary>The one word for a comparison's verdict, in Results, charts, cards and sentences.</summary>
     public static string Word(Contrast contrast)
     {
         Contrast change = AsReported(contrast);
+        if (TermOf(change) is { } term)
+            return term == BlockTerm.Likely ? $"{term.Word} {LikelySide(change)}" : term.Word;
         return change.Verdict switch
         {
-            VerdictKind.Differs when MedianOpposesMean(change) => "mixed",
             VerdictKind.Differs => change.MeanDifference > 0 ? "higher" : "lower",
-            VerdictKind.Undecided => UndecidedWord(change),
-            VerdictKind.Incomplete => "censored",
+            VerdictKind.Undecided => HasSameRuns(change) ? "identical" : "inconclusive",
             VerdictKind.Better => "better",
             VerdictKind.Worse => "worse",
             VerdictKind.Equivalent => "equivalent",
@@ -37,6 +35,15 @@ internal static class ContrastText
             _ => throw new ArgumentOutOfRangeException(nameof(contrast)),
         };
     }
+
+    /// <summary>The term in a comparison's <see cref="Word"/>; null if it has none.</summary>
+    public static BlockTerm? TermOf(Contrast contrast) => AsReported(contrast) switch
+    {
+        { Verdict: VerdictKind.Differs } change when MedianOpposesMean(change) => BlockTerm.Mixed,
+        { Verdict: VerdictKind.Incomplete } => BlockTerm.Censored,
+        { Verdict: VerdictKind.Undecided } change when !HasSameRuns(change) => UndecidedTerm(change),
+        _ => null,
+    };
 
     /// <summary>The verdict's word, with the agreeing pairs of runs if it is significant, as in <c>worse in
     /// 10/10</c>.</summary>
@@ -156,16 +163,19 @@ internal static class ContrastText
     private static Contrast AsReported(Contrast change) =>
         !change.IsPrimary && change.Metric == BlockRate.Rate.Name ? change.Undirected : change;
 
-    /// <summary>What the runs show of a comparison that has no verdict yet.</summary>
-    private static string UndecidedWord(Contrast change)
+    /// <summary>Sets with the same runs are identical, however few seeds the test has.</summary>
+    private static bool HasSameRuns(Contrast change) =>
+        change is { AreTwins: true } or { CannotDiffer: true, Higher: 0, Lower: 0 };
+
+    /// <summary>What the runs show of a comparison that has no verdict yet; null for nothing.</summary>
+    private static BlockTerm? UndecidedTerm(Contrast change) => change switch
     {
-        // Sets with the same runs are identical, however few seeds the test has.
-        if (change is { AreTwins: true } or { CannotDiffer: true, Higher: 0, Lower: 0 }) return "identical";
-        if (change.IsLikely) return $"{Likely} {LikelySide(change)}";
-        if (change.IsSmall) return Small;
-        if (change.IsAhead) return Ahead;
-        return change.IsBehind ? Behind : "inconclusive";
-    }
+        { IsLikely: true } => BlockTerm.Likely,
+        { IsSmall: true } => BlockTerm.Small,
+        { IsAhead: true } => BlockTerm.Ahead,
+        { IsBehind: true } => BlockTerm.Behind,
+        _ => null,
+    };
 
     private static string LikelySide(Contrast change) => change switch
     {

@@ -30,16 +30,20 @@ internal static class ResultTables
 
     /// <summary>A set's rank in words. Only the leader and sets equivalent to it are called best, and only without
     /// symptoms that a rival lacks.</summary>
-    public static string PlaceText(ScenarioResult result, string set) => result.Decision!.PlaceOf(set) switch
-    {
-        _ when set == RankingLeaders.RecommendedByTune(result) => "recommended",
-        _ when result.Decision.NotRuledOut.Contains(set) => "not yet ruled out",
-        _ when result.OverriddenConditions.Any(cancelled => cancelled.IsRanked && cancelled.Set == set) =>
-            ContrastText.NotTested,
-        { Place: <= SetPlace.Unbeaten } when result.Decision.NotRuledOut.Count > 0 => "not yet ruled out",
-        { Place: SetPlace.Winner } when !result.MayBeBest(set) => "leads",
-        var other => PlaceText(other.Place),
-    };
+    public static string PlaceText(ScenarioResult result, string set) => Standing(result, set).Text;
+
+    /// <summary>The <see cref="PlaceText(ScenarioResult, string)"/>, and whether it leaves the rank open.</summary>
+    public static (string Text, bool IsOpen) Standing(ScenarioResult result, string set) =>
+        result.Decision!.PlaceOf(set) switch
+        {
+            _ when set == RankingLeaders.RecommendedByTune(result) => ("recommended", false),
+            _ when result.Decision.NotRuledOut.Contains(set) => ("not yet ruled out", true),
+            _ when result.OverriddenConditions.Any(cancelled => cancelled.IsRanked && cancelled.Set == set) =>
+                (ContrastText.NotTested, true),
+            { Place: <= SetPlace.Unbeaten } when result.Decision.NotRuledOut.Count > 0 => ("not yet ruled out", true),
+            { Place: SetPlace.Winner } when !result.MayBeBest(set) => ("leads", false),
+            var other => (PlaceText(other.Place), other.Place is SetPlace.Unbeaten),
+        };
 
     /// <summary>The emphasis of a set's rank. A search praises only the set that it recommends.</summary>
     public static Tone ToneOf(ScenarioResult result, string set) => result.Decision?.PlaceOf(set) switch
