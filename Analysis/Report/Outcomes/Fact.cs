@@ -17,8 +17,12 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     [AllowNull]
     public string Label { get => field ?? Topic; init; }
 
-    /// <summary>What follows the label to say where it is largest, such as <c> was longest</c>.</summary>
-    public string Most { get; init; } = " most";
+    /// <summary>The stalls or pauses of one stage that it reports; null for any other fact.</summary>
+    public StageStalls? Stalls { get; init; }
+
+    /// <summary>What follows the label to say where it is largest, such as <c> was longest</c>; null if it has no
+    /// superlative of its own.</summary>
+    public string? Most { get; init; }
 
     /// <summary>How large it was, such as a stall's length; null if it has no size.</summary>
     public FormattedValue? Size { get; init; }

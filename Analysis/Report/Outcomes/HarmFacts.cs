@@ -160,11 +160,12 @@ internal sealed class HarmFacts(Outcomes outcomes)
 
     public Fact Describe(StageStalls stalls)
     {
-        string label = $"{Strings.NameOf(stalls.Stage)} {(stalls.IsPlanned ? "paused" : "stalled")}";
+        string label = StageStalls.Label([stalls]);
         return new(stalls.Sample.Scope, Stalled, alike => Say($"{label} for {Fact.Largest(alike)}"))
         {
             Rank = OutcomeRank.Stall,
             Label = label,
+            Stalls = stalls,
             Most = " longest",
             Size = stalls.Size,
             Count = stalls.Count,

@@ -148,7 +148,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         var changes = result.Samples.Select(waits.ReadLastingChange).OfType<(TypicalTime Before, TypicalTime After)>()
             .ToDictionary(change => change.After.Sample.Scope);
         return TypicalTime.ToFacts(changes.Values.Select(change => change.After), $"{latencyName} changed for good",
-                " most", time => Say($"{latencyName} became {time}"))
+                most: null, time => Say($"{latencyName} became {time}"))
             .Select(fact => fact with { Sequel = Sequel.Aside($"before: {changes[fact.Scope].Before.Median}") });
     }
 

@@ -137,22 +137,19 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         bool differOnlyInEnding = each.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause)).Count() == 1
             && each.All(fact => fact.Sequel?.Kind is SequelKind.Ending);
         if (differOnlyInEnding && each[0].Say([each[0]]).Text == openingLabel) label += openingRuns = each[0].Runs;
-        bool isMeasure = each[0] is { Rank: null, Size: not null } && (isEverywhere || each[0].Most is not " most");
+        bool isMeasure = each[0] is { Rank: null, Size: not null } && (isEverywhere || each[0].Most is not null);
 
         // The worst runs of alike sets may be that far apart by chance.
         bool standsOut = isEverywhere && largest.Length < each.Length && top > 1.5 * each.Min(fact => fact.Size?.Value);
-        return label + (isMeasure || standsOut ? each[0].Most + Locate(largest) : Locate(each)) + cause;
+        return label + (isMeasure || standsOut ? (each[0].Most ?? " most") + Locate(largest) : Locate(each)) + cause;
     }
 
-    /// <summary>The stalls of several stages share their verb, as in <c>collection or sealing stalled</c>.</summary>
+    /// <summary>The most exact label that holds for all facts of a topic.</summary>
     private static string NameAll(Fact[] facts)
     {
-        string[][] labels = [.. facts.Select(fact => fact.Label).Distinct().Order(StringComparer.Ordinal)
-            .Select(label => label.Split(' '))];
-        if (labels is [_]) return facts[0].Label;
-        return facts[0].Rank is OutcomeRank.Stall && labels.All(words => words is [_, var verb] && verb == labels[0][1])
-            ? $"{Strings.Joined(labels.Select(words => words[0]), "or")} {labels[0][1]}"
-            : facts[0].Topic;
+        if (facts.All(fact => fact.Label == facts[0].Label)) return facts[0].Label;
+        StageStalls[] stalls = [.. facts.Select(fact => fact.Stalls).OfType<StageStalls>()];
+        return stalls.DistinctBy(each => each.IsPlanned).Count() == 1 ? StageStalls.Label(stalls) : facts[0].Topic;
     }
 
     /// <summary>Neighbours with alike facts share a line. They are the sets under one condition, or the conditions of

@@ -40,6 +40,12 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
     public static bool CanShow(Measurement run) =>
         run.ForkedSince is null && !run.Lacks(NotStored.Causes) && !RealLengths.MayHideBackOff(run);
 
+    /// <summary>Stages share their verb, as in <c>collection or sealing stalled</c>.</summary>
+    /// <param name="alike">All planned, or all unplanned.</param>
+    public static string Label(StageStalls[] alike) =>
+        Strings.Joined(alike.Select(each => Strings.NameOf(each.Stage)).Distinct().Order(StringComparer.Ordinal), "or")
+        + (alike[0].IsPlanned ? " paused" : " stalled");
+
     /// <summary>The <see cref="KeyCell.Event"/> of a stage's longest stall or pause.</summary>
     public static string NameEvent(StalledStage stage, bool isPlanned) => $"{(isPlanned ? "pause" : "stall")}:{stage}";
 

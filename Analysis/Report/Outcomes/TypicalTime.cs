@@ -51,7 +51,7 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric,
     /// </summary>
     /// <param name="say">Words the typical time of alike facts.</param>
     public static Fact[] ToFacts(IEnumerable<TypicalTime> times, string topic,
-        string most, Func<RichText, RichText> say) =>
+        string? most, Func<RichText, RichText> say) =>
     [
         .. Outcomes.Grouped(times.Where(time => time.Median.Never is null).OrderByDescending(time => time.Median.Value),
                 (top, time) => top.Exceeds(time) || top.Median.Censoring != time.Median.Censoring

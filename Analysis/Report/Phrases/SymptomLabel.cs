@@ -9,11 +9,13 @@ namespace FlowSim.Analysis.Report;
 internal static class SymptomLabel
 {
     /// <summary>Each kind under the first condition that has it: <c>halts 9/15 under outage</c>.</summary>
-    public static string Format(IEnumerable<ScopedSymptom> symptoms) => string.Join(", ", symptoms.Where(IsNamed)
+    public static string Format(IEnumerable<ScopedSymptom> symptoms) => string.Join(", ", Labels(symptoms));
+
+    private static IEnumerable<string> Labels(IEnumerable<ScopedSymptom> symptoms) => symptoms.Where(IsNamed)
         .DistinctBy(scopedSymptom => scopedSymptom.Symptom.Kind).Select(scopedSymptom =>
             Invariant(
                 $"{NounOf(scopedSymptom.Symptom)} {scopedSymptom.Symptom.Each.Count}/{scopedSymptom.Symptom.OfRuns}")
-            + (scopedSymptom.Scope.Condition is { } condition ? $" under {condition}" : "")));
+            + (scopedSymptom.Scope.Condition is { } condition ? $" under {condition}" : ""));
 
     public static IEnumerable<ScopedSymptom> Primary(IEnumerable<ScopedSymptom> symptoms) =>
         symptoms.Where(scopedSymptom => !scopedSymptom.Symptom.IsImplied);
@@ -29,8 +31,11 @@ internal static class SymptomLabel
 
     /// <summary>A set's symptoms under one condition, which the label does not name.</summary>
     public static string In(ScenarioResult result, string set, string condition) =>
-        Format(result.SymptomsOf(set).Where(symptom => IsIn(result, symptom, condition))
-            .Select(symptom => symptom with { Scope = symptom.Scope with { Condition = null } }));
+        Format(Under(result, set, condition));
+
+    private static IEnumerable<ScopedSymptom> Under(ScenarioResult result, string set, string condition) =>
+        result.SymptomsOf(set).Where(symptom => IsIn(result, symptom, condition))
+            .Select(symptom => symptom with { Scope = symptom.Scope with { Condition = null } });
 
     /// <summary>What a chart must say beside a set's values: that they are no test, or else its symptoms.</summary>
     public static string Remark(ScenarioResult result, string set, string condition) =>
@@ -44,7 +49,8 @@ internal static class SymptomLabel
             parts.Where(part => !result.Sets.All(other => PartsOf(other).Contains(part)));
         return string.Join(", ", parts);
 
-        string[] PartsOf(string name) => Remark(result, name, condition).Split(", ");
+        IEnumerable<string> PartsOf(string name) =>
+            result.IsCancelled(name, condition) ? [ContrastText.NotTested] : Labels(Under(result, name, condition));
     }
 
     public static bool IsNamed(ScopedSymptom scopedSymptom) =>

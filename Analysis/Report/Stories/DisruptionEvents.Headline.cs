@@ -49,9 +49,9 @@ internal sealed partial class DisruptionEvents
 
         string[] consequences = [.. symptoms
             .Where(symptom => symptom is { IsConsequence: true, FollowsDivergence: false })
-            .GroupBy(symptom => symptom.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
+            .GroupBy(symptom => symptom.Kind.Row().Stage is not null)
             .SelectMany(same => same.Key && same.Count() > 1
-                ? [Joined(same.Select(Stage), "and") + " stalled"]
+                ? [Joined(same.Select(symptom => symptom.Kind.Row().Stage!), "and") + " stalled"]
                 : same.Select(PlainClause))];
         if (consequences is not []) yield return $"As a result, {Joined(consequences, "and")}.";
         if (Divergence() is { } divergence) yield return divergence;
@@ -111,8 +111,6 @@ internal sealed partial class DisruptionEvents
         bool disagree = run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0;
         return disagree ? "Nodes disagreed on execution results." : null;
     }
-
-    private static string Stage(RunSymptom stall) => Strings.NameOf(stall.Kind).Split('-')[0];
 
     private static string PlainClause(RunSymptom symptom) =>
         SymptomText.Clause(new SharedSymptom(symptom.Kind, [symptom], 1)).Text;
