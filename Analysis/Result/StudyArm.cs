@@ -40,6 +40,11 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
 
     internal FactorKind Kind { get; init; }
 
+    /// <summary>Whether it is a share that was given in percent.</summary>
+    internal bool IsPercent { get; init; }
+
+    internal bool IsDuration { get; init; }
+
     /// <summary>The value in its base unit, also for the inputs that data files have only as text.</summary>
     internal double? Number { get; init; }
 

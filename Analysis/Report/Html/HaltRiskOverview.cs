@@ -50,7 +50,8 @@ internal static class HaltRiskOverview
             ])
         {
             Levels = [.. points.Select(at =>
-                new FactorLevel(HaltRiskSweep.Factor, Notation.Risk.Text(at.Share).Text, at.Share))],
+                new FactorLevel(HaltRiskSweep.Factor, Notation.Risk.Text(at.Share).Text, at.Share)
+                { IsPercent = true })],
         };
 
         Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, format.Scale,

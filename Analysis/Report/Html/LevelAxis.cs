@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
@@ -47,9 +46,8 @@ internal sealed class LevelAxis
     /// <summary>Percent, or the largest unit of time in which all levels are whole; null for plain numbers.</summary>
     private (string Name, double Size)? UnitOf(double[] values)
     {
-        string[] texts = [.. Stops.Where(stop => stop.Value is not null).Select(stop => stop.Text)];
-        if (texts.Any(text => text.EndsWith('%'))) return ("%", 0.01);
-        if (!texts.Any(text => Regex.IsMatch(text, @"\d *([nuµm]?s|m|min|h|d)$"))) return null;
+        if (Stops.Any(stop => stop is { Value: not null, IsPercent: true })) return ("%", 0.01);
+        if (!Stops.Any(stop => stop is { Value: not null, IsDuration: true })) return null;
         (string Name, double Size) unit = TimeUnits.FirstOrDefault(
             time => values.All(value => Math.Abs(Math.IEEERemainder(value / time.Size, 1)) < 1e-9), TimeUnits[^1]);
         // Levels from seconds to days are clearer as written.

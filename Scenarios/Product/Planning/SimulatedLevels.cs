@@ -85,6 +85,7 @@ internal static class SimulatedLevels
         {
             Text = FormattableString.Invariant($"{seconds:0.#########}s"),
             Value = seconds,
+            IsDuration = true,
             Label = level.Label.Replace("Crash during", "Outage length").Replace("during", "length"),
         };
     }
@@ -98,7 +99,7 @@ internal static class SimulatedLevels
         if (selector is null) return null;
         bool isByzantine = key?.Root == OverrideLayer.Liars && key.Steps[1].Field == key.Kind;
         if (NodeSelection.ShareOf(selector, scenario.In(set), isByzantine) is not { } nodes) return null;
-        return level with { Text = nodes.Percent, Value = nodes.Value, Nodes = nodes };
+        return level with { Text = nodes.Percent, Value = nodes.Value, IsPercent = true, Nodes = nodes };
     }
 
     /// <summary>The swept selector, which has the position of its level; null if its candidates are unknown.</summary>

@@ -15,9 +15,9 @@
 
 /** The rows of the chart: their share of its height, and their indices into `values`. */
 const controllerRows = [
-  { title: 'View time (s)', share: 0.42, lines: [{ at: 0, name: '', style: '' }] },
-  { title: 'Schedule error (s), late is positive', share: 0.26, lines: [{ at: 1, name: '', style: '' }] },
-  { title: 'Controller terms (s)', share: 0.32,
+  { title: 'View time', share: 0.42, lines: [{ at: 0, name: '', style: '' }] },
+  { title: 'Schedule error', remark: ', late is positive', share: 0.26, lines: [{ at: 1, name: '', style: '' }] },
+  { title: 'Controller terms', share: 0.32,
     lines: [{ at: 2, name: 'P', style: 'set-2' }, { at: 3, name: 'I', style: 'set-3 thick' },
       { at: 4, name: 'D', style: 'set-4' }] },
 ];
@@ -226,7 +226,7 @@ const viewStory = (panel, trace, i) => {
  * @param {number} width
  */
 const rowHead = (row, isLog, hasTimeouts, width) => {
-  const { title, lines } = controllerRows[row], text = isLog ? title.replace('(s)', '(s, symlog)') : title;
+  const { title, remark = '', lines } = controllerRows[row], text = `${title} (${isLog ? 's, symlog' : 's'})${remark}`;
   const keys = row === 0
     ? [styleKey('target', 'target'), styleKey('min/max duration', 'limit'),
       ...hasTimeouts ? [styleKey('timeout (TC)', 'timeout')] : []]

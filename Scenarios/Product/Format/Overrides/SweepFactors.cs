@@ -63,12 +63,16 @@ internal static class SweepFactors
     public static FactorLevel LevelOf(YamlEntry level)
     {
         InputPath input = InputList.FindByName(level.Key.Text)!;
+        InputNumber? written = InputNumber.Of(level.Value);
         // For other inputs, the tables of earlier releases have a size as text, so it stays text.
-        double? number = input.IsExternal ? InputNumber.Of(level.Value)?.InBaseUnit : null;
+        double? number = input.IsExternal ? written?.InBaseUnit : null;
         return new FactorLevel(level.Key.Text, FlowText.Format(level.Value), number ?? NumberOf(level.Value))
         {
             Label = input.Label,
-            Number = InputNumber.Of(level.Value)?.InBaseUnit ?? NumberOf(level.Value),
+            IsPercent = written?.Unit is "%",
+            // An age may also be a range.
+            IsDuration = written?.IsDuration ?? RestoreFormat.Ages.Takes(level.Value),
+            Number = written?.InBaseUnit ?? NumberOf(level.Value),
             // How many nodes take a live change or a rollout is a choice, but its sweep is a curve.
             Kind = input.IsEnvironment || input.Entry is { IsSize: true } ? FactorKind.Environment
                 : input.Count is null ? FactorKind.Choice

@@ -123,7 +123,8 @@ public sealed class ControllerChartTests
     [TestCase("0 1 1000", "0 1 2", "not to scale")]
     public void The_plot_of_a_swept_study_places_levels_by_their_values(string levels, string places, string scale)
     {
-        LevelAxis axis = new(Numbers(levels).Select(level => new FactorLevel("over", $"{level}s", level)), 1);
+        LevelAxis axis = new(Numbers(levels).Select(level =>
+            new FactorLevel("over", $"{level}s", level) { IsDuration = true }), 1);
         Assert.That(axis.Places, Is.EqualTo(Numbers(places)).Within(0.001));
         Assert.That(axis.Title, Is.EqualTo(scale is "" ? "over (s)" : $"over (s, {scale})"));
 

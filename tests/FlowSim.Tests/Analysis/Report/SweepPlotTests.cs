@@ -9,17 +9,17 @@ public sealed class SweepPlotTests
 {
     private const string Latency = "wait-to-finality-p50";
 
-    [TestCase("2h=7200 10m=600 40m=2400", "x (min)", "10 40 120")]
-    [TestCase("600ms=0.6 1s=1", "x (ms)", "600 1000")]
-    [TestCase("1s=1 24h=86400", "x", "1s 24h")]
-    [TestCase("0.1%=0.001 0.01=0.01 100%=1", "x (%, log scale)", "0.1 1 100")]
-    [TestCase("never 30s=30", "x (s)", "30 never")]
+    [TestCase("2h 10m 40m", "x (min)", "10 40 120")]
+    [TestCase("600ms 1s", "x (ms)", "600 1000")]
+    [TestCase("1s 24h", "x", "1s 24h")]
+    [TestCase("0.1% 0.01 100%", "x (%, log scale)", "0.1 1 100")]
+    [TestCase("never 30s", "x (s)", "30 never")]
     [TestCase("true false", "x", "true false")]
-    [TestCase("0.6=0.6", "x", "0.6")]
+    [TestCase("0.6", "x", "0.6")]
     public void The_axis_has_one_unit_and_ascending_levels(string levels, string title, string ticks)
     {
-        LevelAxis axis = new(levels.Split(' ').Select(level => level.Split('=')).Select(parts => new FactorLevel(
-            "x", parts[0], parts is [_, var value] ? double.Parse(value, CultureInfo.InvariantCulture) : null)), 1);
+        LevelAxis axis = new(levels.Split(' ').Select(level =>
+            SweepFactors.LevelOf(new YamlEntry(Yaml.Word("backup-age"), Yaml.Word(level))) with { Label = "x" }), 1);
         Assert.That((axis.Title, string.Join(' ', axis.Ticks)), Is.EqualTo((title, ticks)));
     }
 
