@@ -50,6 +50,9 @@ internal sealed record MetricDefinition(
     /// </summary>
     public bool HasQuantiles { get; init; }
 
+    /// <summary>The quantile's level, such as 0.99, for a latency that has periods; otherwise null.</summary>
+    public double? Level { get; init; }
+
     /// <summary>Whether the metric rarely applies, so that tables omit it if no set has a value.</summary>
     public bool IsHiddenIfUnmeasured { get; init; }
 

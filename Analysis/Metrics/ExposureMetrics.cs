@@ -6,10 +6,12 @@ namespace FlowSim.Analysis.Metrics;
 /// <see cref="RateMetrics"/>, runs have them only if their scenario names them.</summary>
 internal static class ExposureMetrics
 {
-    public static readonly MetricDefinition Diverged = Count("diverged-per-upgrade", "nodes",
-        "diverged execution nodes per upgrade", "Execution nodes that diverged. A node counts once.");
+    private const string DivergedNoun = "diverged execution nodes", StartsNoun = "exposed starts";
 
-    public static readonly MetricDefinition Starts = Count("exposed-starts", "starts", "exposed starts per upgrade",
+    public static readonly MetricDefinition Diverged = Count("diverged-per-upgrade", "nodes", DivergedNoun,
+        "Execution nodes that diverged. A node counts once.");
+
+    public static readonly MetricDefinition Starts = Count("exposed-starts", "starts", StartsNoun,
         "[Exposed starts](../divergence.md#exposure-and-risk) of execution nodes. It is not measured where exposure "
         + "never ends: under `rolling`, or with a bug.");
 
@@ -24,11 +26,11 @@ internal static class ExposureMetrics
 
     /// <summary>Labels a count as one per <c>upgrade</c> or per <c>run</c>. Other metrics stay as they are.</summary>
     public static MetricDefinition Per(string noun, MetricDefinition metric) => IsCount(metric.Name)
-        ? metric with { Label = metric.DisplayName.Replace("per upgrade", $"per {noun}", StringComparison.Ordinal) }
+        ? metric with { Label = $"{(metric.Name == Diverged.Name ? DivergedNoun : StartsNoun)} per {noun}" }
         : metric;
 
-    private static MetricDefinition Count(string name, string unit, string label, string meaning) =>
-        WindowMetrics.Get(name, unit, label, meaning,
+    private static MetricDefinition Count(string name, string unit, string counted, string meaning) =>
+        WindowMetrics.Get(name, unit, $"{counted} per upgrade", meaning,
             Criterion.Absolute(PreferredDirection.Lower, 0.05, "one in 20 upgrades")) with
         { Decimals = 2 };
 }

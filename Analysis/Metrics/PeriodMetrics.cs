@@ -5,9 +5,11 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>A latency quantile in one period.</summary>
 /// <param name="Latency">The same quantile over the whole run.</param>
-/// <param name="Level">The quantile's level, such as 0.99.</param>
-internal sealed record PeriodMetric(MetricDefinition Latency, LatencyKind Kind, double Level, Period Period)
+internal sealed record PeriodMetric(MetricDefinition Latency, LatencyKind Kind, Period Period)
 {
+    /// <summary>The quantile's level, such as 0.99.</summary>
+    public double Level { get; } = Latency.Level!.Value;
+
     public MetricDefinition Metric { get; } = PeriodMetrics.Restrict(Latency, Period);
 
     /// <remarks>Waits are counted to the millisecond, so further digits would only lengthen the records.</remarks>
@@ -56,10 +58,13 @@ internal static class PeriodMetrics
     /// <remarks>The order matters: the first is reported in a tie, as when the second only copies its value.</remarks>
     public static readonly Period[] OfBounds = [Period.After, Period.Worst];
 
-    private static readonly Dictionary<(string, Period), MetricDefinition> ByPeriod = Quantiles
+    private static readonly Dictionary<(string Plain, Period Period), MetricDefinition> ByPeriod = Quantiles
         .Select(quantile => ((quantile.Latency.Name, quantile.Period), quantile.Metric))
         .Concat(Shares.SelectMany(_ => OfBounds, (share, period) => ((share.Name, period), Restrict(share, period))))
         .ToDictionary();
+
+    private static readonly Dictionary<string, (string Plain, Period Period)> Parts =
+        ByPeriod.ToDictionary(entry => entry.Value.Name, entry => entry.Key);
 
     public static readonly IReadOnlyList<MetricDefinition> All =
     [
@@ -109,15 +114,16 @@ internal static class PeriodMetrics
     };
 
     /// <summary>A metric's name without its period.</summary>
-    public static string Plain(string metric) => metric.Split(RunPeriods.Separator)[0];
+    public static string Plain(string metric) =>
+        Parts.TryGetValue(metric, out var parts) ? parts.Plain : Stored(metric);
 
     public static bool CoversWholeRun(string metric) => metric.EndsWith(WholeRun, StringComparison.Ordinal);
 
     public static bool IsWorstPeriod(string metric) =>
-        metric.EndsWith($"{RunPeriods.Separator}{NameOf(Period.Worst)}", StringComparison.Ordinal);
+        Parts.TryGetValue(metric, out var parts) && parts.Period is Period.Worst;
 
     /// <summary>The name under which runs have a metric that a user named.</summary>
-    public static string Stored(string metric) => CoversWholeRun(metric) ? Plain(metric) : metric;
+    public static string Stored(string metric) => CoversWholeRun(metric) ? metric[..^WholeRun.Length] : metric;
 
     /// <summary>A run's values of some metrics. An undisturbed run has its whole-run value in every period.</summary>
     public static IEnumerable<MetricValue> ValuesOf(this Measurement run, IEnumerable<MetricDefinition> metrics) =>
@@ -140,7 +146,6 @@ internal static class PeriodMetrics
     private static IEnumerable<PeriodMetric> DefineByPeriod(
         LatencyKind kind, IEnumerable<MetricDefinition> latencies) =>
         from latency in latencies
-        let percent = int.Parse(latency.Name[^2..], CultureInfo.InvariantCulture)
         from period in Enum.GetValues<Period>()
-        select new PeriodMetric(latency, kind, percent / 100.0, period);
+        select new PeriodMetric(latency, kind, period);
 }

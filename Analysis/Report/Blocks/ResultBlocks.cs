@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -177,7 +178,8 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         if (medians.SelectMany(block => block.Rows).Any(row => row.Change is not ""))
             yield return PairedChange.Definition;
         string[] metrics = MetricsOf(blocks);
-        bool hasWaits = metrics.Any(metric => metric.StartsWith("wait-to-", StringComparison.Ordinal));
+        bool hasWaits = metrics.Any(metric =>
+            PeriodMetrics.KindOf(metric) is LatencyKind.ToFinality or LatencyKind.ToExecution or LatencyKind.ToSeal);
         if (hasWaits && metrics.Any(ClientLatencies.Has) && !ResultTables.IsAboutTransactions(result))
             yield return ResultTables.TwoClocks;
         if (result is { Limits.Count: > 0, IsArmStudy: false }) yield return LimitText.Rule(result);
