@@ -34,7 +34,7 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
     /// <summary>Whether the limit applies under a condition, or a comma-separated combination of conditions.</summary>
     /// <remarks>Expectations follow the same rule. Another value of an input does not change it.</remarks>
     public bool HoldsIn(string condition) => !NotIn.Contains(condition)
-        && (In.Count == 0 || condition.Split(',').Any(name => In.Contains(name)));
+        && (In.Count == 0 || VariantPart.Decode(condition).Any(part => In.Contains(part.Text)));
 
     /// <summary>For instance <c>publication-delay − that of before ≥ 0 s</c>.</summary>
     public string Text => TextOf(inPercent: false);

@@ -120,7 +120,7 @@ internal static class DivergenceEvaluation
             .OrderDescending().Select(share => FormattableString.Invariant($"{share / 1e7:0.#######}%")));
     }
 
-    private static string? DrawbackOf(PlannedRun run) => StrategyRules.Ahead(run) is var (name, missingFeature)
-        ? $"Drawback of {name.Split(": ")[^1]}: it is not implemented in flow-go, {missingFeature}."
+    private static string? DrawbackOf(PlannedRun run) => StrategyRules.Ahead(run) is var (_, name, missingFeature)
+        ? $"Drawback of {name}: it is not implemented in flow-go, {missingFeature}."
         : null;
 }

@@ -100,23 +100,23 @@ internal static class StrategyRules
 
     /// <summary>Warns if flow-go does not fully implement the strategy, so real nodes would behave differently.
     /// </summary>
-    public static IEnumerable<Note> AheadOfFlowGo(PlannedRun run) => Ahead(run) is var (name, lack)
-        ? [new Note($"ahead {name}", $"'{name}' is not implemented in flow-go, {lack}")]
+    public static IEnumerable<Note> AheadOfFlowGo(PlannedRun run) => Ahead(run) is var (key, name, lack)
+        ? [new Note($"ahead {key}{name}", $"'{key}{name}' is not implemented in flow-go, {lack}")]
         : [];
 
     /// <summary>
     /// If the run uses a strategy or safeguard that flow-go lacks, returns its name and a clause saying what flow-go
-    /// does instead; otherwise null.
+    /// does instead; otherwise null. The key precedes a name that a file has only as a value, and is otherwise empty.
     /// </summary>
-    public static (string Name, string Lack)? Ahead(PlannedRun run)
+    public static (string Key, string Name, string Lack)? Ahead(PlannedRun run)
     {
         Strategy? planned = run.Spec.Upgrade?.Strategy;
-        if (planned?.InitialRange is not null) return (MaxVersionFormat.OfBoundary.Key, MaxVersionFormat.Ahead);
+        if (planned?.InitialRange is not null) return ("", MaxVersionFormat.OfBoundary.Key, MaxVersionFormat.Ahead);
         if (run.EffectiveScenario.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var name } } upgrade
-            && upgrade.Images.Any(image => image.Behaviours.Count > 0)) return (name, ahead);
+            && upgrade.Images.Any(image => image.Behaviours.Count > 0)) return ("", name, ahead);
         bool stopsVerifiers = planned is HeightCoordinatedUpgrade { Others.Verification: not null };
         return stopsVerifiers && run.Scenario is { OrderingArms: [], IsStudy: true }
-            ? ("verifiers: like-execution", "whose verification nodes do not stop at a version boundary")
+            ? ("verifiers: ", "like-execution", "whose verification nodes do not stop at a version boundary")
             : null;
     }
 }

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
@@ -141,7 +142,7 @@ internal sealed class ModelVariants
     /// key.
     /// </summary>
     public bool VariesStudyInput(string? variant) =>
-        variant?.Split(',').Intersect(Inputs?.Simulated ?? []).Any() == true;
+        VariantPart.Decode(variant).Select(part => part.Text).Intersect(Inputs?.Simulated ?? []).Any();
 
     /// <summary>
     /// Drops the variants of study inputs not listed under <c>assumed</c>, which must not affect the exit code.
@@ -170,7 +171,8 @@ internal sealed class ModelVariants
                     ScenarioVariants.NameOf(variants.Select(variant => (variant.Assumption, variant.Instead)));
                 if (Names.Contains(name)) continue;
                 alternatives.Add((name, VariedAnswer.Together, end + suffix));
-                combined.Add(new CombinedVariant(end + suffix, name.Split(',')));
+                combined.Add(new CombinedVariant(end + suffix,
+                    [.. variants.Select(variant => ScenarioVariants.NameOf((variant.Assumption, variant.Instead)))]));
             }
         }
     }
