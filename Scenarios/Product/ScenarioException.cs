@@ -1,10 +1,9 @@
 using System.Text;
-using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios;
 
 /// <summary>A key that is not allowed at its position, though it may be valid elsewhere.</summary>
-/// <param name="Said">The error message, without the list of allowed keys.</param>
+/// <param name="Said">The problem, without its position or the list of allowed keys.</param>
 /// <param name="Near">An allowed key that ends with this one; null if there is none.</param>
 internal sealed record UnknownKey(string Key, string Said, string? Near)
 {
@@ -20,14 +19,21 @@ public sealed class ScenarioException(string message) : Exception(OneLine(messag
     /// <summary>Leaves room for the keys of the largest section, and a suggestion after them.</summary>
     private const int Longest = 1500;
 
+    internal ScenarioException((string File, int Line, int Column) at, string problem)
+        : this(FormattableString.Invariant($"{at.File}:{at.Line}:{at.Column}: {problem}")) =>
+        (At, Problem) = (at, OneLine(problem));
+
     /// <summary>The unknown key; null for other errors.</summary>
     internal UnknownKey? Unknown { get; init; }
 
     /// <summary>The error's position; null if it is not in a file.</summary>
-    internal (string File, int Line, int Column)? At { get; init; }
+    internal (string File, int Line, int Column)? At { get; }
 
     /// <summary>The message without the position.</summary>
-    internal string Problem => At is null ? Message : Regex.Replace(Message, @"^.*?:\d+:\d+: ", "");
+    internal string Problem { get => field ?? Message; private init; }
+
+    /// <summary>The problem for a reader who does not see the file's lines; null if it names none.</summary>
+    internal string? WithoutLines { get; init; }
 
     /// <summary>For a misspelt key, the key that was probably intended, if the value is valid for it.</summary>
     internal string? Meant { get; init; }
@@ -48,8 +54,10 @@ public sealed class ScenarioException(string message) : Exception(OneLine(messag
     /// </summary>
     internal string Report() => string.Join('\n', FindAll?.Invoke() ?? [Message]);
 
-    /// <summary>A copy with a different message.</summary>
-    internal ScenarioException Reworded(string text) => new(text) { At = At, Rule = Rule };
+    /// <summary>A copy with a different <see cref="Problem"/>.</summary>
+    internal ScenarioException Reworded(string problem) => At is { } at
+        ? new(at, problem) { Rule = Rule, WithoutLines = WithoutLines }
+        : new(problem) { Rule = Rule };
 
     /// <summary>Whether a character affects display: a control character, line break or bidirectional mark.</summary>
     internal static bool ActsOnReader(char letter) => char.IsControl(letter)

@@ -120,7 +120,7 @@ internal sealed class ErrorCollector(SourceFiles files)
         {
             ScenarioException error = same.MinBy(entry => entry.Error.At?.Line).Error;
             string where = DescribeCells([.. same.Select(entry => entry.Cell).Distinct()], [.. cells]);
-            found.Add(where.Length == 0 ? error : error.Reworded($"{error.Message} ({where})"));
+            found.Add(where.Length == 0 ? error : error.Reworded($"{error.Problem} ({where})"));
         }
     }
 

@@ -41,10 +41,11 @@ internal static class FaultRules
         if (!Touch(fault.During, other.During)) return;
         foreach (int node in fault.Nodes.Members)
         {
-            if (other.Nodes.Contains(node))
-                throw text.DuringAt.Error(FormattableString.Invariant($"{nodes[node].Name} is already offline from ")
-                    + FormattableString.Invariant($"the crash in line {earlier.At.Line}; ")
-                    + "leave time between them, or exclude the node");
+            if (!other.Nodes.Contains(node)) continue;
+            string offline = $"{nodes[node].Name} is already offline from";
+            throw new ScenarioException(text.DuringAt.AsTuple, FormattableString.Invariant(
+                $"{offline} the crash in line {earlier.At.Line}; leave time between them, or exclude the node"))
+            { WithoutLines = $"{offline} another crash in the file; add the offline nodes there, with 'except'" };
         }
     }
 

@@ -130,9 +130,7 @@ internal sealed class LiveScenario
     }
 
     /// <summary>The message without line numbers, which refer to the generated YAML.</summary>
-    public static string ErrorOf(ScenarioException error) => error.At is null ? error.Message
-        : Regex.Replace(error.Problem, @"the crash in line \d+;.*",
-            "another crash in the file; add the offline nodes there, with 'except'");
+    public static string ErrorOf(ScenarioException error) => error.WithoutLines ?? error.Problem;
 
     /// <summary>Applies edits to the scenario, with the seeds of the last confirmation of the same inputs.</summary>
     /// <exception cref="ScenarioException">A value is invalid.</exception>
