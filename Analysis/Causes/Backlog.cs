@@ -26,6 +26,7 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
     public const double LargeSeconds = 10;
 
     /// <summary>A smaller backlog is not recorded.</summary>
+    /// <remarks>A convention. Random arrivals also queue briefly at a stage that keeps up.</remarks>
     private const double MinSeconds = 1;
 
     /// <summary>Fewer steps are a few slow items, and show no rate.</summary>
@@ -37,6 +38,8 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
     private readonly List<BacklogGrowth> found = [];
 
     /// <summary>The longest cause is reported; of equally long ones, the first in the order of the enum.</summary>
+    /// <summary>Of causes that last equally long, the first in the order of <see cref="StallCause"/> is reported.
+    /// </summary>
     private readonly SortedDictionary<StallCause, double> secondsByCause = [];
 
     private Sums now, peak;

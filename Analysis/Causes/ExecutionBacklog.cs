@@ -8,6 +8,8 @@ internal sealed class ExecutionBacklog(FinalityBlockers chain, List<Disruption> 
     /// <summary>The backlog must grow in so many checks in a row. A stall spans at most two with progress.</summary>
     private const int Checks = 3;
 
+    /// <summary>The time between checks. It is a convention: long enough that a few slow blocks are no growth.
+    /// </summary>
     private static readonly SimDuration Interval = SimDuration.FromSeconds(20);
 
     private (SimTime At, long Executed, long Backlog) last;

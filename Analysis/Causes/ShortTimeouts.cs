@@ -13,9 +13,11 @@ namespace FlowSim.Analysis.Causes;
 internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy<SimDuration> ample)
 {
     /// <summary>How many such views must fail before a block is finalized.</summary>
+    /// <remarks>A convention, so that an unlucky view or two do not put a stall down to the timeout.</remarks>
     private const int Enough = 4;
 
     /// <summary>The evidence lapses after this many other views.</summary>
+    /// <remarks>A convention, so that old failures do not explain a stall that goes on for another reason.</remarks>
     private const ulong MaxViewsSince = 10;
 
     /// <summary>How long the nodes may take to catch up after a fault or a restart.</summary>

@@ -11,6 +11,7 @@ internal readonly record struct Work(int Node, Notice Notice, string? Image, Sim
 /// <summary>Keeps the finalized blocks that have no seal, and the work that nodes have done on them.</summary>
 internal sealed class UnsealedWork(NodeConditions nodes)
 {
+    /// <summary>A convention, so that a long stall names its last few leaders and not the whole committee.</summary>
     private const int RecentBlocks = 10;
 
     private readonly Queue<Block> unsealed = new();

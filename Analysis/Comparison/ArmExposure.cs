@@ -19,6 +19,7 @@ internal sealed record KindExposure(CaseKind Kind, KindRate Risk, int DivergedNo
 internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Diverged)
 {
     /// <summary>The share of the exposure that the window may miss unremarked.</summary>
+    /// <remarks>A convention, so that a few late starts do not put a caveat on a rate that they hardly move.</remarks>
     private const double NegligibleTail = 0.1;
 
     /// <summary>Exposed starts per upgrade; null unless exposure ends by itself.</summary>

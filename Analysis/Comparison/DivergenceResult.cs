@@ -50,6 +50,7 @@ internal sealed record DivergenceResult(
             .Where(nodeCase => nodeCase is { Kind: CaseKind.FirstStart }
                 and ({ Divergence: not null } or { IsStuck: true }))
             .Select(nodeCase => nodeCase.Role)];
+        // Tables list the roles in the order of Role.
         Role[] roles = [.. arms.SelectMany(arm => arm.Nodes ?? nodes).Select(node => node.Role).Distinct().Order()];
         return new DivergenceResult(scenario, window, nodes.Count, [.. arms.Select(arm => DivergenceArm.Of(arm, window,
             [.. roles.Select(role => (role, (arm.Nodes ?? nodes).Count(node => node.Role == role)))],
@@ -109,6 +110,7 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
         WindowedCase[] cases = [.. runs.SelectMany(run => run.Cases).Where(windowed => windowed.Case.Role == role)];
         StructuralZero? reason = KindRate.Confirmed(StructuralZeros.Find(plans, role, null, null), cases);
         Func<CountedRun, bool> mayRise = _ => reason is null;
+        // Tables list the kinds in the order of CaseKind.
         KindRate[] kinds = [.. Enum.GetValues<CaseKind>().Select(kind => KindRate.Of(role, kind, cases, plans))
             .Where(rate => rate.HasCases)];
         return new RoleDivergence(role, NodesWith(windowed => windowed.DivergedInWindow, mayRise, exposable),

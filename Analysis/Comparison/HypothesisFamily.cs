@@ -11,6 +11,8 @@ namespace FlowSim.Analysis.Comparison;
 /// </remarks>
 internal sealed class HypothesisFamily
 {
+    /// <summary>A convention. Equal shares would let the many other metrics take the power of those that decide.
+    /// </summary>
     private const double ShareOfDecisive = 0.8;
 
     private readonly Dictionary<string, (double Weight, double AdjustedP)> hypotheses = [];

@@ -6,6 +6,7 @@ namespace FlowSim.Analysis.Comparison;
 internal static class LossSymptom
 {
     /// <summary>A larger share of a run's worst two minutes is a symptom.</summary>
+    /// <remarks>A convention. A symptom counts against a set, which a few stray losses should not.</remarks>
     public const double LargestShare = 0.1;
 
     /// <summary>A stall explains the transactions of its own time, and of half as long for the backlog.</summary>

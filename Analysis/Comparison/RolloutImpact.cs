@@ -14,6 +14,8 @@ internal sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, Si
     /// </summary>
     public static readonly SimDuration Settling = SimDuration.FromSeconds(120);
 
+    /// <summary>The reference is the network just before the rollout, and not its whole past. The length is a
+    /// convention.</summary>
     private static readonly SimDuration LongestBefore = SimDuration.FromSeconds(300);
 
     /// <summary>
@@ -60,6 +62,8 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
     internal const string TransactionFinality = "tx-time-to-finality", TransactionSeal = "tx-time-to-seal";
 
     /// <summary>Smaller trends in the sealing lag, in blocks per minute, are treated as noise.</summary>
+    /// <remarks>A trend compares the two halves of one minute, between which a steady lag also varies. The value is a
+    /// convention.</remarks>
     private const double MinTrend = 3;
 
     /// <summary>Runs that are left out because they finalized no block in half of the period after the rollout.

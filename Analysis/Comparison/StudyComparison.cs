@@ -297,6 +297,8 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     }
 
     /// <summary>Whether a difference is rare: at most two pairs differ, or at most 10% of them.</summary>
+    /// <remarks>Most further seeds would then be ties, which hardly advance a verdict. Both limits are conventions.
+    /// </remarks>
     internal static bool IsRare(int differing, int pairs) => differing <= Math.Max(2, pairs / 10);
 
     /// <summary>

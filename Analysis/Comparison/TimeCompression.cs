@@ -51,6 +51,7 @@ public sealed record TimeCompression(int Factor)
     public IReadOnlyList<TimedEstimate> Withheld => ShortensWaits ? [TimedEstimate.Stalls] : [];
 
     /// <summary>The parts of the result that reports show as they were observed, although they may be biased.</summary>
+    /// <remarks>In the order of <see cref="TimedEstimate"/>.</remarks>
     public IReadOnlyList<TimedEstimate> Marked => [.. Enum.GetValues<TimedEstimate>().Except(Withheld)];
 
     /// <summary>The real time that a simulated one stands for on the operators' schedule.</summary>

@@ -11,6 +11,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     string Set, string Reference, VerdictKind Verdict)
 {
     /// <summary>A change within this share of the margin is about as large.</summary>
+    /// <remarks>The seeds that a verdict needs grow without bound as a change nears the margin, so such a change gets
+    /// no forecast. The share is a convention.</remarks>
     private const double AboutMargin = 0.25;
 
     /// <summary>Whether a difference holds only for most runs, as too few pairs or censored ones leave no verdict on

@@ -29,14 +29,19 @@ public enum DrawbackKind
 public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
 {
     /// <summary>A metric without a preferred direction has no loss, so only a change of this share is large.</summary>
+    /// <remarks>A convention. Paired runs make even slight changes significant, and these would crowd out the losses.
+    /// </remarks>
     private const double LargeShare = 0.25;
 
     /// <summary>A block rate that is higher by this share is reported.</summary>
+    /// <remarks>Shorter views are what the set asked for, but each added block must be executed. The share is a
+    /// convention, so that a slight change of the view time has no drawback.</remarks>
     private const double MoreBlocksShare = 0.1;
 
     /// <summary>
     /// A non-significant loss of more than this many equivalence margins is reported, whatever its CI.
     /// </summary>
+    /// <remarks>A convention. A few seeds can prove little, which must not hide a loss that may be severe.</remarks>
     private const double ManyMargins = 5;
 
     /// <summary>The drawbacks of a set, one for each metric, most severe first.</summary>

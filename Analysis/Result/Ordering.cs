@@ -54,7 +54,8 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
     /// <summary>The roles whose results depend on the execution rules.</summary>
     internal static IReadOnlyList<Role> Roles { get; } = [Role.Execution, Role.Verification];
 
-    /// <summary>Every distinct ordering, in canonical form.</summary>
+    /// <summary>Every distinct ordering, in canonical form. They follow the order of their enums, and so do the sets
+    /// of a study.</summary>
     internal static IReadOnlyList<Ordering> All { get; } =
     [
         .. from role in Roles

@@ -10,9 +10,12 @@ namespace FlowSim.Analysis.Result;
 internal sealed record OvershootReason(string Condition, SetRecovery First, SetRecovery Later)
 {
     /// <summary>The first set's overshoot is at most this share of the other's.</summary>
+    /// <remarks>A convention. Of any two sets, one overshoots a little less, which explains nothing.</remarks>
     private const double MaxOvershoot = 2.0 / 3;
 
     /// <summary>The share of the seeds in which the reason must hold.</summary>
+    /// <remarks>A convention. Two medians may come from different seeds, so the pairs of runs must bear the reason out.
+    /// Asking it of all pairs would let one unusual seed remove it.</remarks>
     private const double MinSeeds = 0.75;
 
     /// <summary>That of the first condition that has one. Null unless the recovery time decides.</summary>

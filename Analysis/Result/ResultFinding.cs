@@ -90,6 +90,8 @@ public sealed record FindingEvidence(int? Runs = null, int? OfRuns = null)
 /// <summary>The runs of one set under one condition, in which detectors look for findings.</summary>
 internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement> Runs)
 {
+    /// <summary>Charts merge the runs' switchovers into bands, for which a sample of the timelines will do. Its size is
+    /// a convention.</summary>
     private const int MaxTimelines = 20;
 
     private static readonly DurationHistogram NoFinality = new();

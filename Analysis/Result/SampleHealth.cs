@@ -30,6 +30,7 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
 
     public static SampleHealth Of(ScopedRuns sample) => new(sample.Scope.Set, sample.Scope.Condition, sample.Runs.Count,
         [.. sample.Symptoms.Select(SymptomResult.Of)],
+        // The order of NotStored only keeps the list the same from run to run.
         [.. sample.Runs.SelectMany(run => run.Gaps).Where(IsIndicator).Distinct().Order()],
         sample.Runs.Max(Comparison.Symptoms.PlannedPause), sample.Runs.Any(RealLengths.MayHideBackOff))
     {

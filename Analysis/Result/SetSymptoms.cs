@@ -90,6 +90,7 @@ internal static class SetSymptoms
     /// <summary>A stall of 59 s is no symptom, but it does not show that one of 61 s can be avoided.</summary>
     private static bool StallsAlike(ScopedRuns rival, SharedSymptom symptom)
     {
+        // A convention: a rival that stalls nearly as long is no real alternative.
         const double AlmostAsLong = 0.8;
         double min = AlmostAsLong * (symptom.Worst.Size?.Magnitude.Value ?? double.PositiveInfinity);
         long runs = rival.Runs.Count(run => RunStalls.SelectReported(run, isPlanned: false)
@@ -97,6 +98,8 @@ internal static class SetSymptoms
         return 2 * runs * symptom.OfRuns > (long)symptom.Each.Count * rival.Runs.Count;
     }
 
+    /// <summary>A rival avoids a symptom only if it halves its frequency or its size. The factor is a convention, so
+    /// that a run or two more do not count against a set.</summary>
     private static bool IsComparable(SharedSymptom theirs, SharedSymptom own)
     {
         if (theirs.Kind != own.Kind) return false;
