@@ -4,7 +4,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim;
 
-/// <summary>A run's observers: its digest with checkpoints, its probes, and its stop condition.</summary>
+/// <summary>Passes each notice of a run to all that read it: the digest, the stop conditions, the simulated operators and the probes. Also says when the run ends.</summary>
 internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, DigestListener? digestListener)
 {
     /// <summary>Views between two checkpoints of the digest.</summary>
@@ -32,7 +32,8 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
     {
         get
         {
-            SimTime end = SimTime.Max(patience?.End ?? wait?.End ?? spec.Stop.Time, Runbook?.Until ?? SimTime.Zero);
+            SimTime stopTime = patience?.End ?? wait?.End ?? spec.Stop.Time;
+            SimTime end = SimTime.Max(stopTime, Runbook?.Until ?? SimTime.Zero);
             foreach (ProcedureRun run in Procedures) end = SimTime.Max(end, run.Until);
             return end;
         }
@@ -68,6 +69,8 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
         Runbook?.On(entry);
         Recoveries?.On(entry);
         Restarts?.On(entry);
+
+        // Operators who are still at work extend the wait for execution.
         if (Late is { } late) wait?.Allow(late.BusyUntil);
         if (Drain is { } drain)
         {
@@ -84,7 +87,7 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
         foreach (IProbe probe in probes) probe.On(entry);
     }
 
-    /// <summary>Receives message events; null if unused, to avoid the cost.</summary>
+    /// <summary>Passes the events of message deliveries to the network probes; null without any, to avoid the cost.</summary>
     public DeliveryListener? Passages => networkProbes.Length == 0 ? null : Report;
 
     public void Conclude(SimTime at)

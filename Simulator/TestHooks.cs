@@ -10,7 +10,7 @@ namespace FlowSim;
 /// <param name="Participant">Makes a consensus node's core.</param>
 /// <param name="Schedule">Decides when each message arrives; null leaves that to the network.</param>
 /// <param name="Engine">Replaces a node's role engine; null to keep it.</param>
-/// <param name="ProtocolState">Replaces a node's protocol state keeper.</param>
+/// <param name="ProtocolState">Replaces the engine that keeps a node's protocol state; null to keep it.</param>
 /// <param name="DigestListener">Receives every input to the digest; null for none.</param>
 internal sealed record TestHooks(
     Func<IEventQueue> Queue, Func<ReplicaStart, ICore> Participant, DeliverySchedule? Schedule = null,
@@ -25,7 +25,7 @@ internal sealed record TestHooks(
     /// <summary>Replaces the operators' judgement of whether a working node has caught up.</summary>
     internal Func<int, bool>? HasCaughtUp { get; init; }
 
-    /// <summary>Whether all nodes run the default core, role engine and protocol state keeper.</summary>
+    /// <summary>Whether all nodes run the default core, role engine and protocol state engine.</summary>
     internal bool KeepsNodes =>
         ReferenceEquals(Participant, Default.Participant) && Engine is null && ProtocolState is null;
 

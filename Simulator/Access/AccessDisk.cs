@@ -10,6 +10,7 @@ internal sealed record AccessDisk(IReadOnlyList<MissingCollection> Missing, IRea
     public static readonly AccessDisk Bootstrapped = new([], []);
 }
 
+/// <summary>A collection that a finalized block guarantees, and that the access node has not received.</summary>
 /// <param name="Block">The finalized block with the guarantee.</param>
 /// <param name="ExecutedAt">When the node heard that this block is executed; null if it has not.</param>
 internal readonly record struct MissingCollection(Guarantee Guarantee, Block Block, SimTime? ExecutedAt);

@@ -36,6 +36,8 @@ internal sealed class Scripts(AccessSpec spec, KeyedRandom.Purpose chance, Predi
     {
         if (!open.Remove(response.Nonce, out Open? requested)) return;
         requested.IsClosed = true;
+
+        // A response without a state means that the node could not execute the script.
         if (response.State is null) AskNext(now, requested, into);
         else Answer(requested.At, response.State, into);
     }
@@ -67,12 +69,13 @@ internal sealed class Scripts(AccessSpec spec, KeyedRandom.Purpose chance, Predi
             return;
         }
 
-        Answer(last.At, null, into);
+        Answer(last.At, state: null, into);
     }
 
     private static void Answer(Seal at, Commitment? state, Effects into) =>
         into.Report(new Notice.ScriptAnswered(at.BlockId, at.Height, state));
 
+    /// <summary>A script's request to one execution node. It is closed once answered.</summary>
     private sealed record Open(ulong Call, Seal At, IReadOnlyList<NodeId> Executors, int Attempt, SimTime Until)
     {
         public ulong Nonce => Mix64.Then(Call, (ulong)Attempt);
@@ -93,8 +96,8 @@ internal static class Recoveries
     /// <param name="planner">Builds the epoch service events; null in runs without contracts.</param>
     public static ContractCall? Prepare(ContractCall? call, CommittedState? state, EpochPlanner? planner)
     {
-        if (call is not ContractCall.Recover requested || planner is null
-            || state is not KeyValueSnapshot { Epochs.Current: { Commit: { } keys } current }) return call;
+        if (call is not ContractCall.Recover requested || planner is null) return call;
+        if (state is not KeyValueSnapshot { Epochs.Current: { Commit: { } keys } current }) return call;
         ulong counter = current.Counter + 1 + requested.CounterAhead;
         var first = new View(current.FinalView.Value + 1 + requested.FirstViewAhead);
         return new ContractCall.RecoverEpoch(planner.Recovery(

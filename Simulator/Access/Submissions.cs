@@ -24,7 +24,7 @@ internal sealed class Submissions(AccessSpec spec, KeyedRandom.Purpose chance, P
     /// <returns>False if none of the chosen nodes can be reached.</returns>
     public bool TrySubmit(SimTime now, Transaction transaction, IReadOnlyList<NodeId> cluster, Effects into) =>
         open.ContainsKey(transaction.Id)
-        || TrySendToNext(now, new Open(transaction, 0, default, Chosen(transaction, cluster)), into);
+        || TrySendToNext(now, new Open(transaction, Attempt: 0, Until: default, Chosen(transaction, cluster)), into);
 
     /// <summary>Handles a collection node's acceptance of a transaction.</summary>
     public void Accepted(TransactionId transaction)
@@ -72,6 +72,7 @@ internal sealed class Submissions(AccessSpec spec, KeyedRandom.Purpose chance, P
         return chosen;
     }
 
+    /// <summary>A transaction's submission to one of the chosen nodes. It is closed once accepted.</summary>
     private sealed record Open(Transaction Transaction, int Attempt, SimTime Until, IReadOnlyList<NodeId> Nodes)
     {
         public bool IsClosed { get; set; }

@@ -33,6 +33,7 @@ internal sealed class WaitingClient(ClientCall call, Transaction transaction, Si
     /// <summary>Whether a process sent the transaction, and stopped before it had the answer.</summary>
     public bool IsInDoubt { get; set; }
 
+    /// <summary>Whether the client has been told that a collection node accepted the transaction.</summary>
     public bool IsAnswered { get; private set; }
 
     public bool IsDone => known is TransactionStatus.Sealed or TransactionStatus.Expired or TransactionStatus.Refused;

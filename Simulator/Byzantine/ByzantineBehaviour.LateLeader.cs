@@ -19,7 +19,6 @@ internal abstract partial record ByzantineBehaviour
             new Core(honest, factory.MinTimeout - Margin);
 
         /// <summary>Delays the honest core's proposals.</summary>
-        /// <param name="honest">The wrapped honest core.</param>
         /// <param name="timeout">The minimum timeout less the margin.</param>
         private sealed class Core(ICore honest, SimDuration timeout) : ByzantineCore(honest)
         {

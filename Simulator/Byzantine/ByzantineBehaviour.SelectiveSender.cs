@@ -24,13 +24,16 @@ internal abstract partial record ByzantineBehaviour
         /// Restricts an honest core's broadcasts to the favoured nodes. With gossip it returns the core unchanged: the
         /// network restricts the first hop, and the favoured nodes relay.
         /// </summary>
-        internal override ICore Around(ICore honest, int node, ByzantineFactory factory) => factory.HasGossip
-            ? honest
-            : new Core(honest, Hearing(node, factory, _ => true),
-                Hearing(node, factory, favoured => factory.Nodes[favoured].Role == Role.Consensus));
+        internal override ICore Around(ICore honest, int node, ByzantineFactory factory)
+        {
+            if (factory.HasGossip) return honest;
+            List<NodeId> ofAllRoles = Hearing(node, factory, _ => true);
+            List<NodeId> inConsensus = Hearing(node, factory, member => factory.Nodes[member].Role == Role.Consensus);
+            return new Core(honest, ofAllRoles, inConsensus);
+        }
 
         /// <summary>
-        /// Lists the receivers' identities: the sender, then the favoured nodes that pass the filter. Twins count once.
+        /// Lists the receivers' identities: the sender, then the favoured nodes that pass the filter. Twins, which share an identity, count once.
         /// </summary>
         private List<NodeId> Hearing(int node, ByzantineFactory factory, Func<int, bool> isMeant)
         {
@@ -45,9 +48,6 @@ internal abstract partial record ByzantineBehaviour
         }
 
         /// <summary>Turns the honest core's broadcasts into unicasts.</summary>
-        /// <param name="honest">The wrapped honest core.</param>
-        /// <param name="all">The identities that receive its proposals, including its own.</param>
-        /// <param name="consensus">The subset that receives its timeout objects.</param>
         private sealed class Core(
             ICore honest, IReadOnlyList<NodeId> all, IReadOnlyList<NodeId> consensus) : ByzantineCore(honest)
         {

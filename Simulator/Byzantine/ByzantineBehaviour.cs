@@ -53,6 +53,7 @@ internal sealed class ByzantineFactory(
 /// <summary>A second process with the same identity. It follows the protocol but is unaware of the first.</summary>
 /// <remarks>Two processes never build the same payload at the same instant, so when both lead a view they equivocate,
 /// even with the same parent and certificate.</remarks>
+/// <param name="salt">Gives this process's blocks other IDs than those of the first.</param>
 internal sealed class Twin(ICore honest, ulong salt) : ByzantineCore(honest)
 {
     public override Disk? Disk => base.Disk is { } disk

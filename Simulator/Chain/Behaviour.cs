@@ -37,10 +37,12 @@ public readonly record struct ChunkOutcome(Commitment End, ulong Events = 0, ulo
     /// <summary>Returns this outcome as changed by different execution rules.</summary>
     /// <param name="difference">What the rules change.</param>
     /// <param name="key">Identifies the rules.</param>
-    internal ChunkOutcome Altered(Difference difference, ulong key) => difference == Difference.Events
-        ? this with { Events = Mix64.Then(Events, key) }
-        : new ChunkOutcome(new Commitment(Mix64.Then(End.Value, key)), Events,
-            difference == Difference.Register ? Mix64.Then(Registers, key) : Registers);
+    internal ChunkOutcome Altered(Difference difference, ulong key)
+    {
+        if (difference == Difference.Events) return this with { Events = Mix64.Then(Events, key) };
+        ulong registers = difference == Difference.Register ? Mix64.Then(Registers, key) : Registers;
+        return new ChunkOutcome(new Commitment(Mix64.Then(End.Value, key)), Events, registers);
+    }
 }
 
 /// <summary>Execution rules: a model of one version of the virtual machine.</summary>
@@ -64,9 +66,12 @@ internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion)
     /// The behaviours that this one combines, ordered by key. A single behaviour lists itself, and the specified
     /// behaviour lists nothing.
     /// </summary>
-    public IReadOnlyList<Behaviour> Parts => Terms is { } terms ? [.. terms.Rest.Parts, terms.Last]
-        : Key == 0 ? []
-        : [this];
+    public IReadOnlyList<Behaviour> Parts => Terms switch
+    {
+        { } terms => [.. terms.Rest.Parts, terms.Last],
+        null when Key == 0 => [],
+        null => [this],
+    };
 
     /// <summary>Whether every block's system chunk differs, whatever the sensitivity.</summary>
     internal bool ChangesSystemChunk { get; init; }
@@ -74,6 +79,7 @@ internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion)
     /// <summary>Whether any chunk can differ.</summary>
     internal bool ChangesChunks => SensitivityPerBillion > 0 || ChangesSystemChunk;
 
+    /// <summary>The combined behaviours; null for a single one.</summary>
     private Sum? Terms { get; init; }
 
     Behaviour IBehaviours.Get(Height height, CommittedState? state) => this;
@@ -82,10 +88,12 @@ internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion)
     /// does.</summary>
     /// <param name="chance">The random draws that select the affected chunks.</param>
     /// <param name="content">What the chunk executes.</param>
-    public bool Differs(KeyedRandom.Purpose chance, ulong content) => Terms is { } terms
-        ? terms.Rest.Differs(chance, content) || terms.Last.Differs(chance, content)
-        : Key != 0 && SensitivityPerBillion > 0
-            && KeyedRandom.Below(chance.Draw(Key, content), Billion) < SensitivityPerBillion;
+    public bool Differs(KeyedRandom.Purpose chance, ulong content)
+    {
+        if (Terms is { } terms) return terms.Rest.Differs(chance, content) || terms.Last.Differs(chance, content);
+        if (Key == 0 || SensitivityPerBillion <= 0) return false;
+        return KeyedRandom.Below(chance.Draw(Key, content), Billion) < SensitivityPerBillion;
+    }
 
     /// <summary>The state after a chunk.</summary>
     /// <param name="chance">The random draws that select the affected chunks.</param>
@@ -97,18 +105,20 @@ internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion)
     /// <summary>The chunk's end state, events and registers.</summary>
     public ChunkOutcome Outcome(KeyedRandom.Purpose chance, Commitment start, ulong content)
     {
+        const ulong StateHashTag = 36;
         ChunkOutcome before = Terms?.Rest.Outcome(chance, start, content)
-            ?? new ChunkOutcome(new Commitment(Mix64.Then(Mix64.Then(36, start.Value), content)));
+            ?? new ChunkOutcome(new Commitment(Mix64.Then(Mix64.Then(StateHashTag, start.Value), content)));
         Behaviour last = Terms?.Last ?? this;
         return last.Differs(chance, content) ? before.Altered(last.Difference, last.Key) : before;
     }
 
-    /// <summary>This behaviour with the sensitivity that applies to a system chunk, or to any other.</summary>
-    internal Behaviour OnChunk(bool isSystem) => !isSystem || !ChangesSystemChunk ? this : this with
+    /// <summary>This behaviour as it applies to one chunk: certain to differ on a system chunk if it changes those, and otherwise unchanged.</summary>
+    internal Behaviour OnChunk(bool isSystem)
     {
-        SensitivityPerBillion = Billion,
-        Terms = Terms is var (rest, last) ? new Sum(rest.OnChunk(isSystem), last.OnChunk(isSystem)) : null,
-    };
+        if (!isSystem || !ChangesSystemChunk) return this;
+        Sum? terms = Terms is var (rest, last) ? new Sum(rest.OnChunk(isSystem), last.OnChunk(isSystem)) : null;
+        return this with { SensitivityPerBillion = Billion, Terms = terms };
+    }
 
     /// <summary>Combines this behaviour with another; each affects its own chunks. Order and repetition do not matter.
     /// </summary>
@@ -119,6 +129,8 @@ internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion)
         (Behaviour rest, Behaviour last) = Terms ?? new Sum(Specified, this);
         if (part.Key == 0 || part.Key == last.Key) return this;
         if (part.Key < last.Key) return rest.Plus(part).Plus(last);
+
+        // The two are independent, and a chunk differs unless both leave it alone.
         long ofAny = Billion - ((Billion - SensitivityPerBillion) * (Billion - part.SensitivityPerBillion) / Billion);
         return new Behaviour(Mix64.Then(Key, part.Key), ofAny)
         {

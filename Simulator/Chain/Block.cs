@@ -3,6 +3,7 @@ using System.Numerics;
 namespace FlowSim.Chain;
 
 /// <summary>A block: its position in the chain and its parent's QC.</summary>
+/// <remarks>In this file, the literal that begins a hash is an arbitrary tag, which keeps kinds of content apart.</remarks>
 /// <param name="Id">A hash of the content.</param>
 /// <param name="View">The view it was proposed in.</param>
 /// <param name="Height">Distance from the root.</param>
@@ -23,6 +24,8 @@ public sealed record Block(
     /// behind the clocks for some blocks.
     /// </summary>
     internal static readonly SimDuration MaxInterval = SimDuration.FromSeconds(90);
+
+    private static NodeId NoProposer => new(-1);
 
     public BlockId ParentId => Qc.BlockId;
 
@@ -63,7 +66,9 @@ public sealed record Block(
     internal Block Stamped(SimTime clock, Block parent)
     {
         var whole = new SimTime(clock.Nanoseconds - clock.Nanoseconds % SimDuration.NanosecondsPerMillisecond);
-        SimTime at = SimTime.Min(SimTime.Max(whole, parent.Timestamp + MinInterval), parent.Timestamp + MaxInterval);
+        SimTime earliest = parent.Timestamp + MinInterval;
+        SimTime latest = parent.Timestamp + MaxInterval;
+        SimTime at = SimTime.Min(SimTime.Max(whole, earliest), latest);
         return this with { Id = WithTimestamp(Id, at), Timestamp = at };
     }
 
@@ -71,7 +76,7 @@ public sealed record Block(
     internal static Block Root(View view)
     {
         var id = new BlockId(Mix64.Then(4, view.Value));
-        return new Block(id, view, default, QuorumCertificate.Trusted(default, default), new NodeId(-1));
+        return new Block(id, view, Height: default, QuorumCertificate.Trusted(default, default), NoProposer);
     }
 
     /// <summary>The first block of a chain with a protocol state and system contracts.</summary>
@@ -79,7 +84,7 @@ public sealed record Block(
     {
         Block root = Root(view);
         var seal = new Seal(root.Id, root.Height, ExecutionResult.OfRoot(root, contracts) with { State = state });
-        return root with { Payload = new Payload.Main([], [], [], seal, state) };
+        return root with { Payload = new Payload.Main(Guarantees: [], Receipts: [], Seals: [], seal, state) };
     }
 
     /// <summary>A root block that restarts a chain: it has no proposer, and its parent's QC is trusted.</summary>
@@ -87,14 +92,14 @@ public sealed record Block(
     {
         ulong id = Mix64.Then(Mix64.Then(Mix64.Then(43, view.Value), parent.Id.Value), payload.Key);
         return new Block(new BlockId(id), view, parent.Height.Next,
-            QuorumCertificate.Trusted(parent.View, parent.Id), new NodeId(-1), payload);
+            QuorumCertificate.Trusted(parent.View, parent.Id), NoProposer, payload);
     }
 
     /// <summary>The first block of a cluster's chain: view 0 (state/cluster, model/cluster/genesis.go).</summary>
     internal static Block RootOf(ClusterId cluster)
     {
         var id = new BlockId(Mix64.Then(42, (ulong)cluster.Index));
-        return new Block(id, default, default, QuorumCertificate.Trusted(default, default), new NodeId(-1));
+        return new Block(id, View: default, Height: default, QuorumCertificate.Trusted(default, default), NoProposer);
     }
 
     private static BlockId WithTimestamp(BlockId id, SimTime timestamp) =>
@@ -120,7 +125,7 @@ public sealed record QuorumCertificate(View View, BlockId BlockId, SignerSet Sig
 {
     /// <summary>A certificate that is trusted as given: the root's, or a test's.</summary>
     internal static QuorumCertificate Trusted(View view, BlockId block) =>
-        new(view, block, SignerSet.Empty, ulong.MaxValue, int.MaxValue);
+        new(view, block, SignerSet.Empty, Weight: ulong.MaxValue, BeaconShares: int.MaxValue);
 
     /// <summary>The content hash, for digests and random draws.</summary>
     /// <remarks>
@@ -212,7 +217,7 @@ public abstract record Payload
         /// <summary>The transactions that a member hashes to detect duplicates; 0 if that takes no time.</summary>
         internal long HashedToValidate { get; init; }
 
-        /// <summary>What made the leader leave transactions waiting. Only observers read it.</summary>
+        /// <summary>The limit that kept waiting transactions out of the collection. Only observers read it.</summary>
         internal CollectionLimit Limit { get; init; }
 
         public override ulong Key { get; } = Mix64.Then(

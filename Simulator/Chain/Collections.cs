@@ -30,7 +30,8 @@ public sealed record Collection(
     internal static Collection Of(
         IReadOnlyList<Transaction> transactions, BlockId referenceId, Height referenceHeight)
     {
-        ulong key = Mix64.Then(30, (ulong)transactions.Count);
+        const ulong CollectionHashTag = 30;
+        ulong key = Mix64.Then(CollectionHashTag, (ulong)transactions.Count);
         foreach (Transaction transaction in transactions.Items()) key = Mix64.Then(key, transaction.Id.Value);
         return new Collection(new CollectionId(key), transactions, referenceId, referenceHeight);
     }

@@ -7,7 +7,7 @@ public abstract record ContractCall
     {
     }
 
-    /// <summary>The content hash.</summary>
+    /// <summary>The content hash. Each kind of call begins it with its own arbitrary number.</summary>
     public abstract ulong Key { get; }
 
     /// <summary>The node that signs the transaction; null when the service account does.</summary>
@@ -111,10 +111,16 @@ public abstract record ContractCall
     /// <param name="Event">The recovery event. The contract begins its epoch without validating it.</param>
     public sealed record RecoverEpoch(ServiceEvent.EpochRecover Event) : ContractCall
     {
-        /// <inheritdoc cref="Recover.KeepsSchedule"/>
+        /// <summary>Whether later epochs keep the end times of the epoch contract's original schedule.</summary>
         public bool KeepsSchedule { get; init; }
 
-        public override ulong Key =>
-            KeepsSchedule ? Mix64.Then(Mix64.Then(88, Event.Key), 1) : Mix64.Then(88, Event.Key);
+        public override ulong Key
+        {
+            get
+            {
+                ulong key = Mix64.Then(88, Event.Key);
+                return KeepsSchedule ? Mix64.Then(key, 1) : key;
+            }
+        }
     }
 }

@@ -1,6 +1,7 @@
 namespace FlowSim.Chain;
 
 /// <summary>One unit of a block's execution: a collection, or the system transactions at the end.</summary>
+/// <remarks>In this file, the literal that begins a hash is an arbitrary tag, which keeps kinds of content apart.</remarks>
 /// <param name="Index">Position in the block.</param>
 /// <param name="Content">
 /// A hash of what is executed, equal at all nodes. It determines which execution rules give a different outcome.
@@ -70,7 +71,8 @@ public sealed record ExecutionResult(
     internal static ExecutionResult OfRoot(Block root, ContractState? contracts = null)
     {
         var state = new Commitment(Mix64.Then(33, root.Id.Value));
-        return Of(root, default, [new Chunk(0, Chunk.ContentOf(root.Id, 0, default), state, state)], null, contracts);
+        var systemChunk = new Chunk(Index: 0, Chunk.ContentOf(root.Id, 0, collection: default), state, state);
+        return Of(root, previous: default, [systemChunk], events: null, contracts);
     }
 
     internal bool IsSystemChunk(int index) => index == Chunks.Count - 1;

@@ -5,13 +5,14 @@ namespace FlowSim.Chain;
 /// <summary>A priority queue by height, then by insertion, for items that come in nearly ascending order.</summary>
 internal sealed class HeightQueue<T>
 {
+    /// <summary>A sorted ring buffer, whose length is a power of two.</summary>
     private (Height Height, T Item)[] ring = new (Height, T)[16];
     private int first;
     private int count;
 
     public void Add(Height height, T item)
     {
-        if (count == ring.Length) (ring, first) = ([.. ring[first..], .. ring[..first], .. new (Height, T)[count]], 0);
+        if (count == ring.Length) DoubleCapacity();
         int place = count++;
         for (; place > 0 && At(place - 1).Height > height; place--) At(place) = At(place - 1);
         At(place) = (height, item);
@@ -44,6 +45,12 @@ internal sealed class HeightQueue<T>
         }
 
         return false;
+    }
+
+    private void DoubleCapacity()
+    {
+        ring = [.. ring[first..], .. ring[..first], .. new (Height, T)[count]];
+        first = 0;
     }
 
     private ref (Height Height, T Item) At(int place) => ref ring[(first + place) & (ring.Length - 1)];

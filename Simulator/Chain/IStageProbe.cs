@@ -29,16 +29,17 @@ internal interface IStageProbe
     {
     }
 
-    /// <summary>A process starts. Its status is valid until it stops, and costs nothing unless it is read.</summary>
+    /// <summary>An execution node's process starts. The probe may read its live status until it stops.</summary>
     void Started(NodeId executor, IExecutorStatus status)
     {
     }
 
-    /// <inheritdoc cref="Started(NodeId, IExecutorStatus)"/>
+    /// <summary>A verification node's process starts. The probe may read its live status until it stops.</summary>
     void Started(NodeId verifier, IVerifierStatus status)
     {
     }
 
+    /// <summary>A block reaches a step of its execution at a node.</summary>
     void BlockReached(SimTime at, NodeId executor, Block block, BlockStep step)
     {
     }
@@ -48,6 +49,7 @@ internal interface IStageProbe
     {
     }
 
+    /// <summary>A chunk reaches a step of its verification at a node.</summary>
     void ChunkReached(SimTime at, NodeId verifier, ExecutionResult result, int chunk, ChunkStep step)
     {
     }

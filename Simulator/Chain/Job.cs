@@ -9,7 +9,7 @@ internal abstract record Job
     {
     }
 
-    /// <summary>Identifies the job in random draws.</summary>
+    /// <summary>Identifies the job in random draws. Each kind of job begins it with its own arbitrary number.</summary>
     public abstract ulong RandomKey { get; }
 
     /// <summary>An execution node executes a block.</summary>
@@ -64,6 +64,6 @@ public sealed record ClientCall(ulong Id, bool IsScript, long Bytes, long Gas, C
     /// <summary>How long a client waits for an offline access node: a mainnet transaction's validity period.</summary>
     internal static readonly SimDuration GivenUpAfter = SimDuration.FromSeconds(600);
 
-    /// <summary>Whether the client gives up before its access node answers. The service account never does.</summary>
+    /// <summary>Whether the client times out before its access node answers. The service account, which makes the contract calls, never does.</summary>
     internal bool IsGivenUp(SimTime since, SimTime answer) => Contract is null && since + GivenUpAfter <= answer;
 }

@@ -8,6 +8,7 @@ namespace FlowSim.Chain;
 /// </remarks>
 internal sealed class Ledger(Archive archive)
 {
+    /// <summary>The blocks from the first conflict with the archive on; null without a conflict.</summary>
     private List<Message.Proposal>? branch;
     private Height branchStart;
     private bool isDiscarded;

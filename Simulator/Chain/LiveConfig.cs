@@ -1,7 +1,6 @@
 namespace FlowSim.Chain;
 
-/// <summary>The values that one process got by set-config. They are held in memory, so they end with it
-/// (module/updatable_configs).</summary>
+/// <summary>The settings of one process that operators have changed with flow-go's admin command set-config (module/updatable_configs). They are held in memory, so a restart loses them.</summary>
 internal sealed class LiveConfig
 {
     private readonly List<LiveValue> values = [];

@@ -1,6 +1,6 @@
 namespace FlowSim.Chain;
 
-/// <content>Messages of the DKG, of nodes that call contracts, and of joining nodes.</content>
+/// <content>Messages of the DKG, of nodes that call contracts, and of joining nodes. Message.cs explains the members that they override; the number that begins each key is an arbitrary tag of the type.</content>
 public abstract partial record Message
 {
     public abstract partial record Pipeline
@@ -66,7 +66,7 @@ public abstract partial record Message
             protected override ulong ContentKey => Mix64.Then(RandomKey, Contracts is null ? 0UL : 1UL);
 
             /// <summary>The error for a transaction that no collection node accepted.</summary>
-            internal static ContractAnswer Refusal(TransactionId id) => new(default, null, id.Value);
+            internal static ContractAnswer Refusal(TransactionId id) => new(default, Contracts: null, Nonce: id.Value);
 
             internal bool Refuses(TransactionId id) => this == Refusal(id);
         }

@@ -1,6 +1,6 @@
 namespace FlowSim.Chain;
 
-/// <content>Messages about execution results, verification, sealing and state queries.</content>
+/// <content>Messages about execution results, verification, sealing and state queries. Message.cs explains the members that they override; the number that begins each key is an arbitrary tag of the type.</content>
 public abstract partial record Message
 {
     public abstract partial record Pipeline
@@ -16,7 +16,11 @@ public abstract partial record Message
 
             public override ulong RandomKey => Mix64.Then(Mix64.Then(57, Signed.Result.BlockId.Value), 0);
 
-            internal static long BytesOf(ExecutionReceipt receipt) => receipt.Result.Chunks.Count * 4 * Hash;
+            internal static long BytesOf(ExecutionReceipt receipt)
+            {
+                const int HashesPerChunk = 4;
+                return receipt.Result.Chunks.Count * HashesPerChunk * Hash;
+            }
         }
 
         /// <summary>Asks an execution node for its receipts for blocks.</summary>

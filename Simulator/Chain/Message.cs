@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 namespace FlowSim.Chain;
 
 /// <summary>A message between nodes. Immutable, and shared by all recipients.</summary>
+/// <remarks>This file has the messages of consensus and block synchronization. Message.Pipeline.cs, Message.Sealing.cs and Message.Epoch.cs have the others. The number that begins each key is an arbitrary tag of the type.</remarks>
 public abstract partial record Message
 {
     private ulong key;
@@ -25,6 +26,7 @@ public abstract partial record Message
     /// <summary>The content hash, for digests; cached, as every hop digests the message.</summary>
     public ulong Key => key != 0 ? key : key = ContentKey;
 
+    /// <summary>Computes <see cref="Key"/>.</summary>
     protected abstract ulong ContentKey { get; }
 
     /// <summary>The message type, for counts.</summary>
@@ -52,7 +54,7 @@ public abstract partial record Message
     /// <summary>How many signatures the receiver verifies, including two per certificate.</summary>
     public virtual int Signatures => 0;
 
-    /// <summary>Compares messages by type and content, ignoring cached values.</summary>
+    /// <summary>Compares only the types, and so ignores the cached values. Each derived record adds its content.</summary>
     public virtual bool Equals(Message? other) => other is not null && EqualityContract == other.EqualityContract;
 
     public override int GetHashCode() => unchecked((int)Key);
@@ -167,9 +169,9 @@ public abstract partial record Message
         {
             get
             {
-                ulong key = Mix64.Then(11, Nonce);
-                foreach (BlockId block in Blocks) key = Mix64.Then(key, block.Value);
-                return key;
+                ulong hash = Mix64.Then(11, Nonce);
+                foreach (BlockId block in Blocks) hash = Mix64.Then(hash, block.Value);
+                return hash;
             }
         }
 
@@ -187,9 +189,9 @@ public abstract partial record Message
         {
             get
             {
-                ulong key = Mix64.Then(12, Nonce);
-                foreach (Proposal proposal in Proposals) key = Mix64.Then(key, proposal.Key);
-                return key;
+                ulong hash = Mix64.Then(12, Nonce);
+                foreach (Proposal proposal in Proposals) hash = Mix64.Then(hash, proposal.Key);
+                return hash;
             }
         }
 
@@ -214,7 +216,11 @@ public enum MessageKind : byte
     ClusterSync,
     Submission,
     Acceptance,
+
+    /// <summary>A transaction that a collection node forwards within its cluster.</summary>
     Offer,
+
+    /// <summary>A collection guarantee.</summary>
     Pledge,
     CollectionRequest,
     CollectionResponse,

@@ -2,7 +2,8 @@ using System.Runtime.CompilerServices;
 
 namespace FlowSim.Chain;
 
-/// <summary>A set of nodes as one bit each. A mutable struct; the default is empty.</summary>
+/// <summary>A set of nodes as one bit each, in words of 64 nodes. A mutable struct; the default is empty.</summary>
+/// <remarks>A node's word is <c>Index >> 6</c>. Shifts of a word use <c>Index</c> directly, as C# takes it modulo 64.</remarks>
 internal struct NodeBits
 {
     /// <summary>
@@ -11,6 +12,8 @@ internal struct NodeBits
     /// </summary>
     private ulong near;
     private int nearWord;
+
+    /// <summary>All other words, by index; null until one is needed.</summary>
     private ulong[]? words;
 
     public static NodeBits Of(IReadOnlyList<NodeId> nodes)
@@ -21,9 +24,12 @@ internal struct NodeBits
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public readonly bool Contains(NodeId node) => node.Index >> 6 is var word && word == nearWord
-        ? (near >> node.Index & 1) != 0
-        : words is { } all && unchecked((uint)word < (uint)all.Length) && (all[word] >> node.Index & 1) != 0;
+    public readonly bool Contains(NodeId node)
+    {
+        int word = node.Index >> 6;
+        if (word == nearWord) return (near >> node.Index & 1) != 0;
+        return words is not null && unchecked((uint)word < (uint)words.Length) && (words[word] >> node.Index & 1) != 0;
+    }
 
     /// <summary>Adds a node; false if it was already present.</summary>
     public bool Add(NodeId node) => Add(node.Index >> 6, 1UL << node.Index);
@@ -44,12 +50,18 @@ internal struct NodeBits
 
     public readonly NodeBits Copy() => this with { words = words is null ? null : [.. words] };
 
-    private readonly ulong WordAt(int word) => word == nearWord ? near : word < words?.Length ? words[word] : 0;
+    private readonly ulong WordAt(int word)
+    {
+        if (word == nearWord) return near;
+        return word < words?.Length ? words[word] : 0;
+    }
 
     private bool Add(int word, ulong members)
     {
+        const int SpareWords = 2;
         if (near == 0) nearWord = word;
-        if (word != nearWord && !(word < words?.Length)) Array.Resize(ref words, word + 3);
+        bool hasRoom = word == nearWord || word < words?.Length;
+        if (!hasRoom) Array.Resize(ref words, word + 1 + SpareWords);
         ref ulong bits = ref word == nearWord ? ref near : ref words![word];
         ulong before = bits;
         return (bits |= members) != before;

@@ -49,7 +49,7 @@ public enum DrainStep : byte
     Restarted,
 }
 
-/// <content>Trace events of a drain.</content>
+/// <content>Trace events of a drain. The number passed to the digest is an arbitrary tag of the type.</content>
 public abstract partial record Notice
 {
     /// <summary>An event of a drain. One that concerns no single node is reported at the first node.</summary>

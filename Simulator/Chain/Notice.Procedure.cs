@@ -13,7 +13,7 @@ public enum ProcedureStage : byte
     Ended,
 }
 
-/// <content>Trace events of a user's procedure. They are reported at the first node.</content>
+/// <content>Trace events of a user's upgrade procedure, all reported at the first node. Each <c>Into</c> adds an arbitrary tag of its type and three values to the run's digest.</content>
 public abstract partial record Notice
 {
     /// <summary>A rollout's procedure reaches a stage.</summary>
@@ -22,7 +22,7 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(184, (ulong)Rollout, (ulong)Stage, 0);
     }
 
-    /// <summary>A rollout's procedure adds a line to the story.</summary>
+    /// <summary>A rollout's procedure adds a line to the report's account of the run.</summary>
     public sealed record ProcedureNote(int Rollout, string Text) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(185, (ulong)Rollout, Mix64.OfText(Text), 0);

@@ -1,6 +1,6 @@
 namespace FlowSim.Chain;
 
-/// <content>What operators decide when they follow the runbook.</content>
+/// <content>Trace events of operators who follow the runbook. Each <c>Into</c> adds an arbitrary tag of its type and three values to the run's digest.</content>
 public abstract partial record Notice
 {
     /// <summary>Operators have diagnosed the cause of an incident, and begin the runbook steps for it.</summary>

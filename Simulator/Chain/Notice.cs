@@ -1,13 +1,14 @@
 namespace FlowSim.Chain;
 
 /// <summary>A trace event that a node reports. Notices feed metrics and checks, not the protocol.</summary>
+/// <remarks>This file has the notices of consensus, processes and the network. The files Notice.*.cs have those of the pipeline, epochs, upgrades and operators.</remarks>
 public abstract partial record Notice
 {
     private Notice()
     {
     }
 
-    /// <summary>Feeds every field to the trace digest.</summary>
+    /// <summary>Adds the notice to the trace digest: an arbitrary tag of its type, then three values.</summary>
     public abstract void Into(TraceDigest digest);
 
     /// <summary>The node advanced to a higher view (flow-go consensus_hotstuff_cur_view).</summary>
@@ -43,7 +44,7 @@ public abstract partial record Notice
     {
         public Block Block => Proposal.Block;
 
-        /// <inheritdoc cref="Built.Wait"/>
+        /// <summary>How long the leader chose to wait before building; zero in flow-go.</summary>
         internal SimDuration Wait { get; init; }
 
         /// <summary>The publication delay: the leader's idle time before and after building.</summary>
@@ -133,6 +134,7 @@ public abstract partial record Notice
     /// <param name="IsRestart">Whether it had run before.</param>
     public sealed record Started(bool IsRestart) : Notice
     {
+        /// <summary>Why an execution node must load its state even from a running ledger service, if it must.</summary>
         internal StateReload Reload { get; init; }
 
         public override void Into(TraceDigest digest) => digest.Add(14, IsRestart ? 1UL : 0UL, 0, 0);
@@ -199,12 +201,12 @@ public enum RejectReason : byte
 /// <summary>One update of the block-time controller (flow-go cruisectl, ControllerState).</summary>
 /// <param name="View">The view of the observed block.</param>
 /// <param name="At">When it was observed.</param>
-/// <param name="ErrorSeconds">Instantaneous error e: positive when behind schedule.</param>
+/// <param name="ErrorSeconds">The instantaneous schedule error e: positive when behind schedule.</param>
 /// <param name="ProportionalSeconds">Exponentially weighted average of e.</param>
 /// <param name="IntegralSeconds">Leaky integral of e.</param>
 /// <param name="DerivativeSeconds">Change of the average since the last observation.</param>
 /// <param name="OutputSeconds">Controller output u.</param>
-/// <param name="Unconstrained">Target view duration τ0 − u.</param>
+/// <param name="Unconstrained">The target view duration: the epoch's planned view time minus u.</param>
 /// <param name="Target">The target duration, clamped to the configured limits.</param>
 public readonly record struct ControllerObservation(
     View View, SimTime At, double ErrorSeconds, double ProportionalSeconds, double IntegralSeconds,

@@ -60,14 +60,18 @@ internal sealed class SemanticVersion : IComparable<SemanticVersion>
 
     /// <summary>Whether this version is above a maximum; false if the maximum is null.</summary>
     /// <param name="maximum">Either major.minor, which allows every patch, or a release's full version.</param>
-    public bool Exceeds(string? maximum) => maximum is not null && (Parse(maximum) is { } exact
-        ? WithoutBuild().CompareTo(exact) > 0
-        : Parse($"{maximum}.0") is { } highest && (major, minor).CompareTo((highest.major, highest.minor)) > 0);
+    public bool Exceeds(string? maximum)
+    {
+        if (maximum is null) return false;
+        if (Parse(maximum) is { } exact) return WithoutBuild().CompareTo(exact) > 0;
+        return Parse($"{maximum}.0") is { } highest && (major, minor).CompareTo((highest.major, highest.minor)) > 0;
+    }
 
     public override string ToString() => text;
 
     private static int ComparePreReleases(string[] a, string[] b)
     {
+        // A release, which has no pre-release tag, is newer than its pre-releases.
         if (a.Length == 0 || b.Length == 0) return b.Length.CompareTo(a.Length);
         for (int i = 0; i < Math.Min(a.Length, b.Length); i++)
         {
@@ -81,7 +85,8 @@ internal sealed class SemanticVersion : IComparable<SemanticVersion>
     private static int CompareParts(string a, string b)
     {
         (long? numberA, long? numberB) = (Number(a), Number(b));
-        if (numberA is null != numberB is null) return numberA is null ? 1 : -1;
+        // A numeric identifier precedes any other.
+        if (numberA.HasValue != numberB.HasValue) return numberA.HasValue ? -1 : 1;
         int byNumber = numberA is { } x && numberB is { } y ? x.CompareTo(y) : 0;
         return byNumber != 0 ? byNumber : string.CompareOrdinal(a, b);
     }

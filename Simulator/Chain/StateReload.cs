@@ -1,6 +1,6 @@
 namespace FlowSim.Chain;
 
-/// <summary>Why an execution node loads its state at a start, even if a ledger service holds it.</summary>
+/// <summary>Why a starting execution node must load its state from disk, even if an external ledger process has kept it in memory.</summary>
 internal enum StateReload : byte
 {
     None,
@@ -8,5 +8,6 @@ internal enum StateReload : byte
     /// <summary>The disk was restored, copied or lost.</summary>
     NewDisk,
 
+    /// <summary>Its operator has rolled its results back.</summary>
     RollBack,
 }

@@ -29,6 +29,8 @@ internal enum ChunkStatus : byte
     AwaitsWorker,
     AwaitsData,
     Verifying,
+
+    /// <summary>The chunk is correct, but its approval waits until the node trusts the previous result.</summary>
     Withheld,
     Approved,
 }

@@ -22,7 +22,6 @@ internal sealed class ClusterReplica
     /// <param name="self">The node's signing identity.</param>
     /// <param name="store">The node's stored collections.</param>
     /// <param name="disk">The node's persisted state of this chain.</param>
-    /// <param name="isFirst">Whether the cluster starts with the run.</param>
     public ClusterReplica(NodeId self, SharedClusterState shared, MainChain main, CollectionStore store,
         ClusterReplicaDisk disk, bool isFirst)
     {
@@ -33,12 +32,15 @@ internal sealed class ClusterReplica
         members = Audience.Of(disk.Cluster);
         noticeCache = shared.NoticeCacheOf(disk.Cluster);
         meant = noticeCache.Meant;
+
+        // The clusters of two consecutive epochs overlap, so each parity of epoch has its own timers.
         bool isEven = Epoch % 2 == 0;
         viewTimer = isEven ? TimerKind.EvenClusterView : TimerKind.OddClusterView;
         syncTimer = isEven ? TimerKind.EvenClusterSync : TimerKind.OddClusterSync;
+        ClusterEjections? ejections = shared.HeedsEjections ? new ClusterEjections(main) : null;
+        SyncStart? sync = shared.Sync(disk.Cluster, self, disk.Ledger, isFirst);
         replica = new Replica(new ReplicaStart(self, disk.Chain, shared.Plan.EpochsOf(disk.Cluster),
-            shared.Parameters, SafetyConstants.FlowGo, shared.Sync(disk.Cluster, self, disk.Ledger, isFirst), Chain,
-            Chain.Payloads, shared.HeedsEjections ? new ClusterEjections(main) : null)
+            shared.Parameters, SafetyConstants.FlowGo, sync, Chain, Chain.Payloads, ejections)
         { DefersValidation = true });
     }
 
@@ -83,8 +85,13 @@ internal sealed class ClusterReplica
     internal bool HasCaughtUpWith(ClusterReplica[] running)
     {
         if (AreQuorum(running))
-            return replica.HasBlockOf(running.Select(seat => seat.replica.NewestQc).MaxBy(qc => qc.View.Value)!);
-        return start.Ledger.Height.Value + shared.IgnoredLag >= running.Max(seat => seat.start.Ledger.Height.Value);
+        {
+            QuorumCertificate newestQc = running.Select(seat => seat.replica.NewestQc).MaxBy(qc => qc.View.Value)!;
+            return replica.HasBlockOf(newestQc);
+        }
+
+        ulong highestFinalized = running.Max(seat => seat.start.Ledger.Height.Value);
+        return start.Ledger.Height.Value + shared.IgnoredLag >= highestFinalized;
     }
 
     private bool AreQuorum(ClusterReplica[] replicas)
@@ -107,6 +114,7 @@ internal sealed class ClusterReplica
         meant.Clear();
     }
 
+    /// <summary>Turns an effect of the replica into one of the node.</summary>
     private void Translate(SimTime now, Effect effect, Effects into)
     {
         switch (effect.Kind)
@@ -134,6 +142,7 @@ internal sealed class ClusterReplica
             case EffectKind.Check or EffectKind.CheckFirst:
                 into.Add(effect with { Payload = Enveloped(effect) });
                 break;
+            // A guarantee and its notice concern the main chain, so they stay unwrapped.
             case EffectKind.Report or EffectKind.Multicast:
                 into.Add(effect);
                 break;

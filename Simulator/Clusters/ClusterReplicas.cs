@@ -26,12 +26,12 @@ internal sealed class ClusterReplicas
         (this.self, this.shared, this.main, this.store) = (self, shared, main, store);
         if (written is null)
         {
-            Open(main.Epoch, true);
+            Open(main.Epoch, isFirst: true);
             return;
         }
 
         foreach (ClusterReplicaDisk disk in written)
-            open.Add(new ClusterReplica(self, shared, main, store, disk, false));
+            open.Add(new ClusterReplica(self, shared, main, store, disk, isFirst: false));
     }
 
     /// <summary>The running replicas, oldest first.</summary>
@@ -64,7 +64,6 @@ internal sealed class ClusterReplicas
 
     /// <summary>Stops and starts replicas after a finalized main-chain block has been recorded.</summary>
     /// <param name="now">The node's clock.</param>
-    /// <param name="before">The epoch of the previous block.</param>
     /// <param name="into">Receives a new replica's initial effects.</param>
     public void Follow(SimTime now, int before, Effects into)
     {
@@ -75,7 +74,7 @@ internal sealed class ClusterReplicas
 
         if (main.Epoch == before) return;
         shared.Plan.Begin(main.Epoch, main.Finalized.State);
-        if (Open(main.Epoch, false) is { } begun) begun.Start(now, into);
+        Open(main.Epoch, isFirst: false)?.Start(now, into);
     }
 
     /// <summary>The height at which an epoch's clusters stop; null while the epoch lasts.</summary>

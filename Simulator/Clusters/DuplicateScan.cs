@@ -28,7 +28,8 @@ internal sealed class DuplicateScan(ClusterSpec spec, ClusterHistory history, lo
     public Payload.OfCluster PayloadOf(Collection collection, int unfinalized, Height finalized)
     {
         long expiry = (long)spec.TransactionExpiry;
-        long oldest = (long)finalized.Value - (expiry - (long)spec.BuilderExpiryBuffer) - expiry + 1;
+        long oldestUsableReference = (long)finalized.Value - (expiry - (long)spec.BuilderExpiryBuffer);
+        long oldest = oldestUsableReference - expiry + 1;
         while (history.Sizes.TryPeek(out (long Reference, int) first) && first.Reference < oldest)
             history.Sizes.Dequeue();
         long recent = unfinalized + collection.Transactions.Count;

@@ -21,7 +21,6 @@ internal sealed class SharedClusterState
     /// <param name="sync">The members' block synchronization settings; null if disabled.</param>
     /// <param name="plan">The cluster assignment.</param>
     /// <param name="roster">Names and addresses.</param>
-    /// <param name="heedsEjections">Whether members refuse to vote for an ejected member's blocks.</param>
     public SharedClusterState(
         IReadOnlyList<NodeSpec> nodes, ulong seed, SyncConfig? sync, ClusterSpec spec, ClusterPlan plan, Roster roster,
         bool heedsEjections)

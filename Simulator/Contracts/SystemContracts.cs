@@ -18,7 +18,8 @@ internal sealed record SystemContracts(
     /// <param name="planner">Builds the epoch service events.</param>
     /// <param name="root">The first epoch.</param>
     public static SystemContracts Root(EpochPlanner planner, ServiceEvent.EpochSetup root) =>
-        new(planner, EpochClock.In(root), null, null, VersionTable.Empty(planner.Spec.FreezePeriod), []);
+        new(planner, EpochClock.In(root), Clusters: null, Dkg: null, VersionTable.Empty(planner.Spec.FreezePeriod),
+            Ejected: []);
 
     /// <summary>The height of the last spork's root. A real spork discards the unsealed blocks below that root, so here
     /// they leave the contracts unchanged.</summary>
@@ -252,19 +253,19 @@ internal sealed class KeyGeneration
     public ulong GroupKey { get; private init; }
 
     /// <summary>Begins an epoch's DKG.</summary>
-    /// <param name="agreement">As in <see cref="ContractsSpec.DkgAgreementPerMillion"/>.</param>
     public static KeyGeneration For(ServiceEvent.EpochSetup setup, long agreement)
     {
         NodeId[] members = Participants.WithWeight(setup.Participants, Role.Consensus);
         return new KeyGeneration(setup.Counter, members, ThresholdOf(members.Length, agreement), [], []);
     }
 
-    /// <summary>The DKG threshold for n members: ⌊(n-1)/2⌋ (1 for two members), or the given share of n if
-    /// larger.</summary>
-    /// <param name="members">The number of participants, n.</param>
-    /// <param name="agreement">As in <see cref="ContractsSpec.DkgAgreementPerMillion"/>.</param>
-    public static int ThresholdOf(int members, long agreement = 0) =>
-        int.Max(members == 2 ? 1 : (members - 1) / 2, (int)(members * agreement / 1_000_000));
+    /// <summary>The DKG threshold for n members: ⌊(n-1)/2⌋ (1 for two members), or the given share of n if larger.</summary>
+    /// <param name="agreement">The share of the members that must be exceeded, in millionths.</param>
+    public static int ThresholdOf(int members, long agreement = 0)
+    {
+        int protocolThreshold = members == 2 ? 1 : (members - 1) / 2;
+        return int.Max(protocolThreshold, (int)(members * agreement / 1_000_000));
+    }
 
     public bool HasResultOf(NodeId node)
     {

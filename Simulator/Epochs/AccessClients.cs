@@ -70,6 +70,8 @@ internal sealed class AccessClients(NodeId self, IEndpoints? endpoints, Submissi
     {
         if (failures % spec.FailuresPerAccessNode != 0 || through is not { } failed) return through;
         if (current != failed) return current;
+
+        // Take the next node in cyclic order. flow-go does not remember it, and so alternates between two nodes.
         IReadOnlyList<NodeId> nodes = head.State.Active(Role.Access);
         NodeId next = nodes.Where(node => node.Index > failed.Index).Concat(nodes).FirstOrDefault(failed);
         if (!spec.Alternates) current = next;

@@ -45,7 +45,8 @@ internal sealed class ContractQuestion(
 
     public void Begin(SimTime now, BlockId about)
     {
-        (block, failures, tried, isRequested, through) = (about, 0, 0, false, null);
+        (block, through) = (about, null);
+        (failures, tried, isRequested) = (0, 0, false);
         (IsOpen, Contracts, Deadline) = (true, null, now);
     }
 
@@ -105,7 +106,9 @@ internal sealed class ContractQuestion(
         int pick = (int)KeyedRandom.Below(chance.Draw(nonce, 1), untried.Count);
         into.Send(untried[pick], new Message.Pipeline.ContractQuery(block, nonce));
         untried.RemoveAt(pick);
-        (tried, isRequested, Deadline) = (tried + 1, true, now + SimDuration.Min(timeout, RequestTimeout));
+        tried++;
+        isRequested = true;
+        Deadline = now + SimDuration.Min(timeout, RequestTimeout);
     }
 
     private void BackOff(SimTime now)

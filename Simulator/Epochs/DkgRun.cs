@@ -51,8 +51,9 @@ internal sealed class DkgRun
     public DkgOutcome? Outcome { get; private set; }
 
     /// <summary>When the next share retry, poll or broadcast action is due.</summary>
-    public SimTime Deadline => SimTime.Min(shareAt, SimTime.Min(
-        whiteboard.Deadline, posts.TryPeek(out ContractSubmission? post) ? post.Deadline : SimTime.Never));
+    public SimTime Deadline => SimTime.Min(shareAt, SimTime.Min(whiteboard.Deadline, PostDeadline));
+
+    private SimTime PostDeadline => posts.TryPeek(out ContractSubmission? post) ? post.Deadline : SimTime.Never;
 
     /// <summary>An epoch's DKG participants, ascending (reactor_engine.go: the initial identities with weight).
     /// </summary>
@@ -81,8 +82,12 @@ internal sealed class DkgRun
     public void Advance(SimTime now, Head head, Effects into)
     {
         if (now >= shareAt) SendShares(now, into);
-        while (Outcome is null && steps.TryPeek(out (DkgStep Step, BlockId Block) due)
-            && IsDone(due.Step, now, due.Block, head, into)) steps.Dequeue();
+        while (Outcome is null && steps.TryPeek(out (DkgStep Step, BlockId Block) due))
+        {
+            if (!IsDone(due.Step, now, due.Block, head, into)) break;
+            steps.Dequeue();
+        }
+
         while (posts.TryPeek(out ContractSubmission? post))
         {
             post.Advance(now, head, isWanted: true, into);
@@ -93,10 +98,11 @@ internal sealed class DkgRun
 
     private void SendShares(SimTime now, Effects into)
     {
+        const ulong JitterDraw = 4;
         var share = new Message.Pipeline.DkgShare(Epoch, sharesSent++);
         foreach (NodeId other in others) into.Send(other, share);
         shareAt = spec.Shares.Allows(sharesSent)
-            ? now + spec.Shares.WaitAfter(sharesSent, chance.Draw(4, (ulong)sharesSent))
+            ? now + spec.Shares.WaitAfter(sharesSent, chance.Draw(JitterDraw, (ulong)sharesSent))
             : SimTime.Never;
     }
 

@@ -6,9 +6,7 @@ namespace FlowSim.Epochs;
 
 /// <summary>Stops a collection, consensus or access node when it finalizes the first height for which its software is
 /// too old.</summary>
-/// <remarks>flow-go has no such mechanism. An old image exits again immediately after a restart.</remarks>
-/// <param name="first">The stop control's initial state.</param>
-/// <param name="start">The node's startup state.</param>
+/// <remarks>flow-go has no such mechanism. It reuses the execution nodes' <see cref="StopControl"/>, to which it reports every block as executed. An old image exits again immediately after a restart.</remarks>
 internal sealed class FinalityStop(StopControl first, EngineStart start) : IEpochPart, IExecutionKnowledge
 {
     private readonly SealedBeacons beacons = start.Beacons!;

@@ -2,7 +2,7 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Epochs;
 
-/// <summary>The last finalized block, with the context that the DKG and the cluster root vote need.</summary>
+/// <summary>A node's last finalized block, with what it needs to query the system contracts for the DKG and for its vote on a cluster's root block.</summary>
 /// <param name="State">Its protocol state.</param>
 /// <param name="Seal">The newest seal as of it.</param>
 /// <param name="Chain">The node's finalized chain.</param>

@@ -13,7 +13,7 @@ namespace FlowSim.Epochs;
 internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus, IBeaconKeys, IAgreedParameters
 {
     private readonly IEngine role;
-    private readonly IPayloads? payloads;
+    private readonly IPayloads? payloads; // Null except at a consensus node.
     private readonly IEpochPart[] parts;
     private readonly KnownEpochs epochs;
     private readonly TransitionCache transitions;
@@ -33,11 +33,8 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
 
     /// <summary>Restores a node's protocol state from its disk.</summary>
     /// <param name="start">The node's startup state; its last finalized block has a protocol state.</param>
-    /// <param name="role">The engine of the node's role.</param>
     /// <param name="parts">The components that prepare the next epoch.</param>
-    /// <param name="spec">The rules, and the versions that its software supports.</param>
     /// <param name="epochs">The epochs known to this node's consensus core.</param>
-    /// <param name="shared">What all nodes share.</param>
     public ProtocolStateEngine(EngineStart start, IEngine role, IReadOnlyList<IEpochPart> parts, ProtocolStateSpec spec,
         KnownEpochs epochs, SharedEpochState shared)
     {
@@ -115,8 +112,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     {
         if (payloads is null && !Commits(block, into))
         {
-            // Exit, as the block's protocol state does not match this node's. If the node has already exited on an
-            // unsupported version, that exit cause is kept.
+            // If the node has already exited on an unsupported version, that cause is kept.
             into.Exit();
             return;
         }
@@ -162,13 +158,14 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     public bool IsEjected(NodeId node, Block asOf) =>
         ejection != EjectionRule.AtSwitchover && StateOf(asOf).IsEjected(node);
 
+    /// <summary>Whether the node has the beacon key of a view's epoch.</summary>
     public bool Holds(View view)
     {
         if (dkg is null) return false;
         EpochState now = ((KeyValueSnapshot)states.Final).Epochs;
         ulong counter = now.Current.Counter;
-        return dkg.HoldsKey(view > now.Current.FinalView ? counter + 1
-            : view < now.Current.FirstView ? counter - 1 : counter);
+        if (view > now.Current.FinalView) return dkg.HoldsKey(counter + 1);
+        return dkg.HoldsKey(view < now.Current.FirstView ? counter - 1 : counter);
     }
 
     /// <summary>The consensus parameters that governance set for a view, if any. A change is accepted only if it is
@@ -181,7 +178,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     /// <summary>The state that a block commits to.</summary>
     public static CommittedState StateOf(Block block) => ((Payload.Main)block.Payload!).State!;
 
-    /// <summary>Whether a block commits to the state that the node computes. Exits on an unsupported version.</summary>
+    /// <summary>Stores a block's state, if it is the one that the node computes.</summary>
     private bool Commits(Block block, Effects into)
     {
         if (states.Find(block.ParentId) is not { } parent || EvolvedBy(block, parent, into) is not { } transition)
@@ -217,7 +214,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     /// verification nodes with an image are checked.</summary>
     private bool CanExecute(KeyValueSnapshot state, View view, Effects into)
     {
-        if (execution?.Reads(state.Execution.Version) != false) return true;
+        if (execution is not { } versions || versions.Reads(state.Execution.Version)) return true;
         into.Report(new Notice.UnsupportedVersion(view, state.Execution.Version, IsOfExecution: true));
         into.Exit(StopCause.Outdated);
         return false;
@@ -238,6 +235,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
         }
 
         if (!CanExecute(last, found.Finalized.View, into)) return false;
+        // A node that exited on finalizing a commit without a setup phase exits again.
         if (ledger.Find(found.Finalized.ParentId) is { Block: var parentOfLast }
             && EpochChanges.Between(((KeyValueSnapshot)StateOf(parentOfLast)).Epochs, last.Epochs)
                 .Contains(EpochChange.CommittedWithoutSetup))
@@ -366,8 +364,6 @@ internal sealed class KnownPeers
     private readonly EjectionRule rule;
     private readonly HashSet<NodeId> ejected = [];
 
-    /// <param name="rule">When nodes start to drop an ejected node's messages.</param>
-    /// <param name="atStart">The epochs as of the last final block.</param>
     public KnownPeers(EjectionRule rule, EpochState atStart)
     {
         this.rule = rule;

@@ -4,7 +4,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Execution;
 
-/// <summary>Connects an execution node to its stop control; without one, the node never stops.</summary>
+/// <summary>Stops an execution node at a version boundary or a manual stop height, by applying the decisions of its <see cref="StopControl"/>. Without one, the node never stops.</summary>
 /// <remarks>
 /// The process exits once the blocks in progress are executed. flow-go waits at most ten minutes for that, longer than
 /// any block takes. flow-go checks the latest finalized block only after loading its state; here the node checks at
@@ -20,6 +20,7 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
 
     public StopControl Control => control!;
 
+    /// <summary>The latest version beacon that the stop control has seen; null for none.</summary>
     public SealedBeacon? LoggedBeacon => control?.BeaconSeen is { } height ? Highest(height) : null;
 
     public bool TryStopAt(Height height)
@@ -67,11 +68,13 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
 
     private void Take(StopStep step, Effects into)
     {
-        if (step.Control is { IsStopped: true, Boundary: { Source: StopSource.Manual, Exits: false } manual }
-            && !control!.IsStopped) into.Report(new Notice.Draining(DrainStep.Stopped, manual.BeforeHeight!.Value));
+        StopBoundary boundary = step.Control.Boundary;
+        bool hasJustStopped = step.Control.IsStopped && !control!.IsStopped;
+        if (hasJustStopped && boundary is { Source: StopSource.Manual, Exits: false })
+            into.Report(new Notice.Draining(DrainStep.Stopped, boundary.BeforeHeight!.Value));
         control = step.Control;
 
-        // An error about a boundary tells the operator as well as a planned exit does that the image is too old.
+        // A failure at a boundary also counts as outdated: like a planned exit, it shows that the image is too old.
         isLeaving |= step.Effect is StopEffect.Exit or StopEffect.Fail;
     }
 }

@@ -14,7 +14,7 @@ internal sealed class ExecutionArchive(
     private IdMap<PlannedBlock> byResult = new();
     private ulong sealedHeight = disk.LastSeal.Height.Value;
 
-    /// <summary>Whether the shelf may have collections of pruned blocks, which only a copy leaves out.</summary>
+    /// <summary>Whether the store may still hold collections of pruned blocks. Only copying the disk drops them.</summary>
     private bool hasOrphans;
 
     public ExecutionPlan Plan => plan;
@@ -30,11 +30,12 @@ internal sealed class ExecutionArchive(
         {
             if (entry.Result is null) continue;
             PlannedBlock planned = plan.Find(entry.Block.Id)!;
-            store.Reserve(planned, []);
+            store.Reserve(planned, missing: []);
             Add(planned);
         }
     }
 
+    /// <summary>Whether the node's next process can take this archive over, instead of a copy.</summary>
     public bool CanReopen(ExecutionSpec next) => !hasOrphans && next == spec;
 
     /// <summary>Hands the stored blocks and collections to the node's next process.</summary>
@@ -120,9 +121,12 @@ internal sealed class ExecutionArchive(
         return planned.Result is { } result && history.Keeps(result.Height, sealedHeight) ? new(result) : null;
     }
 
-    private long PackBytes(PlannedBlock executed, int chunk) => spec.ProofBytes + (chunk < executed.Guarantees.Count
-        ? store.Find(executed.Guarantees[chunk].CollectionId)?.Bytes ?? 0
-        : 0);
+    /// <summary>The size of a chunk data pack: the proofs, and the collection unless it is the system chunk.</summary>
+    private long PackBytes(PlannedBlock executed, int chunk)
+    {
+        if (chunk >= executed.Guarantees.Count) return spec.ProofBytes;
+        return spec.ProofBytes + (store.Find(executed.Guarantees[chunk].CollectionId)?.Bytes ?? 0);
+    }
 }
 
 /// <summary>An execution node's persisted state.</summary>
@@ -140,7 +144,7 @@ internal sealed record ExecutionDisk(
     public static ExecutionDisk Bootstrapped(Block root)
     {
         Seal seal = Seal.OfRoot(root);
-        return new ExecutionDisk([new Entry(root, seal.Result, true)], [], seal, []);
+        return new ExecutionDisk([new Entry(root, seal.Result, IsFinalized: true)], Collections: [], seal, History: []);
     }
 
     /// <summary>A joining node's initial state: the end state of the last sealed block, copied from another execution
@@ -152,10 +156,10 @@ internal sealed record ExecutionDisk(
         Seal seal = ((Payload.Main)snapshot.Head.Payload!).LastSeal;
         var entries = new Entry[snapshot.Segment.Count];
         for (int i = 0; i < entries.Length; i++)
-            entries[i] = new Entry(snapshot.Segment[i], i == 0 ? seal.Result : null, true);
-        return new ExecutionDisk(entries, [.. snapshot.BeforeSpork
-            .SelectMany(block => ((Payload.Main)block.Payload!).Guarantees).Select(guarantee => guarantee.Collection)],
-            seal, []);
+            entries[i] = new Entry(snapshot.Segment[i], i == 0 ? seal.Result : null, IsFinalized: true);
+        IEnumerable<Collection> collections = snapshot.BeforeSpork
+            .SelectMany(block => ((Payload.Main)block.Payload!).Guarantees).Select(guarantee => guarantee.Collection);
+        return new ExecutionDisk(entries, [.. collections], seal, History: []);
     }
 
     /// <summary>Copies this disk without the results above the last one that matches its seal.</summary>
@@ -164,12 +168,14 @@ internal sealed record ExecutionDisk(
 
     public Height LastExecuted => Blocks.Last(entry => entry is { IsFinalized: true, Result: not null }).Block.Height;
 
+    /// <summary>The highest finalized block whose result a rollback would keep.</summary>
     public Height LastMatching =>
         Blocks.Last(entry => entry.IsFinalized && AfterRollBack(entry) is not null).Block.Height;
 
     public bool ContradictsSeal =>
         Blocks.Any(entry => entry is { Result: { } result, Sealed: { } right } && result.Id != right.Id);
 
+    /// <summary>A block's result after a rollback; null if it is unsealed or differs from its seal.</summary>
     private ExecutionResult? AfterRollBack(Entry entry)
     {
         // If even the lowest block's state has diverged, the sealed one replaces it, as if copied from another node.

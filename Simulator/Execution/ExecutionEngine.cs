@@ -70,6 +70,7 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
     /// <summary>The stop control, which takes the operator's admin commands.</summary>
     internal IAdminPort AdminPort => stop;
 
+    /// <summary>The run's cache of results, by which nodes share equal ones; null for none.</summary>
     internal SharedResults? Results { get; init; }
 
     /// <summary>The highest finalized height that is executed; null until the state is loaded.</summary>
@@ -120,7 +121,8 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
 
     public void Receive(SimTime now, NodeId from, Message message, Effects into)
     {
-        if (!isUp || (message is Message.Pipeline.ReceiptRequest && !Roster.IsServed(from, fetcher.Identities))) return;
+        if (!isUp) return;
+        if (message is Message.Pipeline.ReceiptRequest && !Roster.IsServed(from, fetcher.Identities)) return;
         if (message is not Message.Pipeline.CollectionResponse response)
         {
             archive.Answer(from, message, into);
@@ -161,6 +163,8 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
         {
             case Job.Execute execute:
                 running--;
+
+                // The block or its parent may have been pruned meanwhile.
                 if (plan.Find(execute.Block.Id) is { } planned
                     && plan.Find(execute.Block.ParentId)?.Result is { } previous
                     && !TryComplete(planned, previous, into)) return;
@@ -286,8 +290,10 @@ internal static class BlockExecution
             ulong content = machine.DrawsChunksByHeight
                 ? Chunk.ContentAt(planned.Block.Height, i)
                 : Chunk.ContentOf(planned.Block.Id, i, collection);
-            if (machine.Outcome(planned.Block.Height, planned.Block.State, planned.Block.Timestamp, state, content,
-                isSystem: i == guarantees.Length) is not (Commitment end, ulong emitted, ulong registers)) return null;
+            bool isSystem = i == guarantees.Length;
+            ChunkOutcome? outcome = machine.Outcome(
+                planned.Block.Height, planned.Block.State, planned.Block.Timestamp, state, content, isSystem);
+            if (outcome is not (Commitment end, ulong emitted, ulong registers)) return null;
             chunks[i] = new Chunk(i, content, state, end) { Events = emitted, Registers = registers };
             state = end;
         }
@@ -311,9 +317,7 @@ internal static class SelfCheck
 {
     /// <summary>Compares the node's end state for the latest sealed block with that block's seal. If the block is not
     /// executed yet, uses the latest seal as of the last executed block.</summary>
-    /// <param name="plan">The node's blocks.</param>
     /// <param name="latest">The newest finalized seal.</param>
-    /// <param name="ofRoot">The root's seal.</param>
     /// <returns>The divergence; null if there is none.</returns>
     public static Notice.Diverged? Compare(ExecutionPlan plan, Seal latest, Seal ofRoot)
     {

@@ -13,12 +13,12 @@ internal sealed class SharedResults
     private readonly ExecutionResult?[] latest = new ExecutionResult?[Heights];
 
     /// <summary>The result that another node computed from the same inputs; null if there is none.</summary>
-    public ExecutionResult? Find(Block block, ExecutionResult previous, ReadOnlySpan<Chunk> chunks) =>
-        latest[block.Height.Value % Heights] is { } known && known.BlockId == block.Id
-        && known.PreviousId == previous.Id && SporkOf(known) == SporkOf(previous)
-        && known.Chunks.Items().SequenceEqual(chunks)
-            ? known
-            : null;
+    public ExecutionResult? Find(Block block, ExecutionResult previous, ReadOnlySpan<Chunk> chunks)
+    {
+        if (latest[block.Height.Value % Heights] is not { } known || known.BlockId != block.Id) return null;
+        bool hasSameParent = known.PreviousId == previous.Id && SporkOf(known) == SporkOf(previous);
+        return hasSameParent && known.Chunks.Items().SequenceEqual(chunks) ? known : null;
+    }
 
     /// <summary>Caches a result for other nodes, unless its cache slot holds a higher block's result.</summary>
     public void Add(ExecutionResult result)

@@ -18,20 +18,20 @@ internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Recei
     /// <summary>Whether the fault delays the original message, as opposed to a duplicate, by a random amount.</summary>
     internal bool DelaysAtRandom => !LosesAll && this is not (Slow or Duplicate);
 
-    /// <summary>The fault's name in charts. The default is for faults that other programs define.</summary>
+    /// <summary>The fault's name in charts. The default is for subclasses outside this file.</summary>
     internal virtual string Label => "link fault";
 
-    /// <summary>What happens to the messages, in the plural.</summary>
+    /// <summary>A phrase that follows "messages", such as "are lost" or "take 0.2 s longer".</summary>
     /// <param name="percent">Formats a share.</param>
     internal string Describe(Func<double, string> percent) => LosesAll ? "are lost" : DescribeDelivery(percent);
 
-    /// <summary>The same if messages can arrive. The default is for faults that other programs define.</summary>
+    /// <summary>The phrase of <see cref="Describe"/> for a fault that lets messages arrive.</summary>
     private protected virtual string DescribeDelivery(Func<double, string> percent) => "are delayed";
 
     public bool Exposes(SimTime departure, int from, int to) =>
         During.Contains(departure) && Senders.Contains(from) && Receivers.Contains(to);
 
-    /// <summary>Applies the fault to an exposed message.</summary>
+    /// <summary>Applies the fault to a message that it affects, and returns the new arrival times.</summary>
     /// <param name="copies">Its arrival times after the preceding faults.</param>
     public abstract Copies Strike(in LinkFaultInput message, Copies copies);
 
@@ -92,7 +92,7 @@ internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Recei
         private protected override string DescribeDelivery(Func<double, string> percent) =>
             $"lose {percent(ChancePerMillion / 1e6)} of their packets";
 
-        /// <summary>The loss on a link that also has another: a packet must survive both.</summary>
+        /// <summary>The combined loss of this fault and another on one link: a packet must survive both.</summary>
         public PacketLoss And(PacketLoss other) => this with
         {
             ChancePerMillion = Certain - ((Certain - ChancePerMillion) * (Certain - other.ChancePerMillion) / Certain),
@@ -188,7 +188,7 @@ internal readonly record struct LinkFaultInput(SimTime Departure, SimDuration La
     /// <summary>The message's size.</summary>
     internal long Bytes { get; init; }
 
-    /// <summary>What slow links add to the way there and back.</summary>
+    /// <summary>The delay that slow-link faults add to a round trip.</summary>
     internal SimDuration Slowdown { get; init; }
 
     internal SimDuration RoundTrip => Latency + Latency + Slowdown;

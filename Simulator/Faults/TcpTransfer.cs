@@ -35,6 +35,8 @@ internal struct TcpTransfer
 
     private readonly KeyedRandom.Purpose random;
     private readonly long chancePerMillion;
+
+    /// <summary>A packet is lost if its random draw is below this.</summary>
     private readonly ulong losingDraws;
     private readonly SimDuration roundTrip;
     private ulong draws;

@@ -52,6 +52,7 @@ internal interface IEngine : IChainListener
 
     void OnTimer(SimTime now, TimerKind timer, Effects into);
 
+    /// <summary>Handles the completion of a job that the engine began.</summary>
     void Done(SimTime now, Job job, Effects into);
 
     /// <summary>Handles a client request; access nodes only.</summary>

@@ -1,7 +1,6 @@
 namespace FlowSim.HotStuff;
 
-/// <summary>A leader's wait until shortly before its publication time (<see cref="ConsensusRules.BuildLead"/>).
-/// </summary>
+/// <summary>Makes a leader wait with building its block until shortly before its publication time (<see cref="ConsensusRules.BuildLead"/>).</summary>
 /// <remarks>It waits once per view and parent. Nothing is signed before the wait ends, so nothing is persisted.
 /// </remarks>
 internal sealed class LateBuilding
@@ -26,7 +25,8 @@ internal sealed class LateBuilding
     {
         if (!isWaiting || planned.View != view) return false;
         // A pause of the process or a step of its clock does not lengthen the wait.
-        (wait, isWaiting) = (SimDuration.Max(SimDuration.Min(wait, now - since), SimDuration.Zero), false);
+        wait = SimDuration.Max(SimDuration.Min(wait, now - since), SimDuration.Zero);
+        isWaiting = false;
         return true;
     }
 

@@ -40,26 +40,32 @@ internal sealed class LeaderChoice
         LeaderHistory before = LeaderHistory.Of(parent);
         FailedLeaders failed = WithVotes(before.Own with { AsOf = block.Height }, block.Qc);
         var last = new View(block.View.Value - 1);
-        if (last != parent.View && After(parent, last) is { } leader)
-            failed = failed.With(leader, new LeaderFailures(failed.Get(leader).Count + 1, last.Value, false));
+        bool previousViewFailed = last != parent.View;
+        if (previousViewFailed && After(parent, last) is { } leader)
+        {
+            int count = failed.Get(leader).Count + 1;
+            failed = failed.With(leader, new LeaderFailures(count, last.Value, HasVotedSince: false));
+        }
 
         // The block certifies its parent, which finalizes the grandparent if their views are consecutive.
-        FailedLeaders final = !constants.LeadersNeedFinality ? failed
-            : parent.View.Follows(parent.Qc.View) ? before.OfParent
-            : before.Final;
-        return block with { History = new LeaderHistory(before.Final, final, before.Own, failed) };
+        FailedLeaders final = parent.View.Follows(parent.Qc.View) ? before.OfParent : before.Final;
+        if (!constants.LeadersNeedFinality) final = failed;
+        return block with { History = new LeaderHistory(Basis: before.Final, final, OfParent: before.Own, failed) };
     }
 
     private LeaderChoice In(View view, Block asOf) =>
         ReferenceEquals(rules.In(view, asOf), rules) ? this : beforeActivation!;
 
+    /// <summary>Records which of the failed leaders have since voted, by signing a QC.</summary>
     private FailedLeaders WithVotes(FailedLeaders failed, QuorumCertificate qc)
     {
         if (qc.Signers.Words.IsEmpty || epochs.At(qc.View) is not { } committee) return failed;
         foreach ((NodeId node, LeaderFailures failures) in failed.Records)
         {
-            if (!failures.HasVotedSince && committee.IndexOf(node) is var member and >= 0
-                && qc.Signers.Contains(member)) failed = failed.With(node, failures with { HasVotedSince = true });
+            if (failures.HasVotedSince) continue;
+            int member = committee.IndexOf(node);
+            if (member >= 0 && qc.Signers.Contains(member))
+                failed = failed.With(node, failures with { HasVotedSince = true });
         }
 
         return failed;

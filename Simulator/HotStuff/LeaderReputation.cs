@@ -13,20 +13,23 @@ internal sealed class LeaderReputation(ulong penalty, bool outlastsVotes) : ILea
         for (int attempt = 0; attempt < MaxDraws; attempt++)
         {
             int member = input.Draw(attempt);
-            LeaderFailures failures = input.FailuresOf(member);
-            if (!IsRecent(failures, input)
-                || (failures.HasVotedSince && !(outlastsVotes && FitsInThird(failures, input))))
-                return member;
+            if (!IsSkipped(input.FailuresOf(member), input)) return member;
         }
 
         return input.Draw(0);
+    }
+
+    private bool IsSkipped(LeaderFailures failures, LeaderInput input)
+    {
+        if (!IsRecent(failures, input)) return false;
+        return !failures.HasVotedSince || (outlastsVotes && FitsInThird(failures, input));
     }
 
     private bool IsRecent(LeaderFailures failures, LeaderInput input) =>
         failures.Count > 0 && input.View <= failures.LastView + penalty;
 
     /// <summary>
-    /// Whether a voting node, those that failed later and the silent ones hold less than a third of the weight.
+    /// Whether a node that has voted since its failure can still be skipped: with the penalized nodes that failed later or have not voted since, it must hold less than a third of the weight.
     /// </summary>
     /// <remarks>Without this cap, a period of asynchrony could leave only faulty nodes eligible. Their failures would
     /// never be finalized, so the chain would stall until the penalties expire.</remarks>

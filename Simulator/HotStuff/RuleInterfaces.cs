@@ -54,7 +54,8 @@ public readonly struct LeaderInput
         int member = epoch.Leaders.LeaderIndex(new View(View));
         if (attempt == 0) return member;
         Committee committee = epoch.Committee;
-        ulong key = Mix64.Then(Mix64.Then(Mix64.Then(98, View), (ulong)member), unchecked((ulong)attempt));
+        const ulong RedrawHashTag = 98;
+        ulong key = Mix64.Then(Mix64.Then(Mix64.Then(RedrawHashTag, View), (ulong)member), unchecked((ulong)attempt));
         ulong rest = key % committee.TotalWeight;
         for (member = 0; rest >= committee.WeightOf(member); member++) rest -= committee.WeightOf(member);
         return member;

@@ -13,6 +13,8 @@ namespace FlowSim.Kernel;
 internal struct IdMap<TValue>
 {
     private Entry[] entries;
+
+    /// <summary>A hash shifted right by this many bits is its home slot.</summary>
     private int shift;
 
     public IdMap()

@@ -36,9 +36,13 @@ internal readonly record struct KeyedRandom(ulong Seed)
 
     /// <summary>Scales a draw to 0 … count-1; the bias is below count/2^64.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static long Below(ulong draw, long count) => unchecked((ulong)count >> 32 == 0
-        ? (long)(((draw >> 32) * (ulong)count + (((draw & uint.MaxValue) * (ulong)count) >> 32)) >> 32)
-        : checked((long)Math.BigMul(draw, (ulong)count, out _)));
+    public static long Below(ulong draw, long count)
+    {
+        // The result is the high half of the 128-bit product. A count of 32 bits needs only two multiplications.
+        ulong n = unchecked((ulong)count);
+        if (n >> 32 == 0) return unchecked((long)(((draw >> 32) * n + (((draw & uint.MaxValue) * n) >> 32)) >> 32));
+        return checked((long)Math.BigMul(draw, (ulong)count, out _));
+    }
 }
 
 /// <summary>A 64-bit mixing function, with the same result in every process and on every machine.</summary>

@@ -15,11 +15,13 @@ internal static class ListSpans
     /// The list as a span; empty for null. A list that is neither an array nor a <c>List</c> is copied.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static ReadOnlySpan<T> Items<T>(this IReadOnlyList<T>? list) =>
-        list is null ? default
-        : list.GetType() == typeof(T[]) ? Unsafe.As<T[]>(list)
-        : list.GetType() == typeof(List<T>) ? CollectionsMarshal.AsSpan(Unsafe.As<List<T>>(list))
-        : Copy(list);
+    public static ReadOnlySpan<T> Items<T>(this IReadOnlyList<T>? list)
+    {
+        if (list is null) return default;
+        if (list.GetType() == typeof(T[])) return Unsafe.As<T[]>(list);
+        if (list.GetType() == typeof(List<T>)) return CollectionsMarshal.AsSpan(Unsafe.As<List<T>>(list));
+        return Copy(list);
+    }
 
     private static T[] Copy<T>(IReadOnlyList<T> list) => [.. list];
 }

@@ -10,7 +10,7 @@ internal sealed class ActiveLinkFaults
     private readonly KeyedRandom.Purpose[] draws;
     private readonly ulong[] keys;
 
-    /// <summary>The faults that change the round trip of a loss; empty in a run without losses.</summary>
+    /// <summary>The slow-link faults, which lengthen the round trips that retransmissions take; empty in a run without losses.</summary>
     private readonly LinkFault.Slow[] slowLinks;
 
     public ActiveLinkFaults(IReadOnlyList<LinkFault> faults, ulong[] keys, KeyedRandom random)
@@ -34,6 +34,7 @@ internal sealed class ActiveLinkFaults
     /// <summary>The periods in which the link faults are active.</summary>
     internal IEnumerable<Window> Windows => faults.Select(fault => fault.During);
 
+    /// <summary>Whether a fault loses all messages on some link at an instant.</summary>
     internal bool HasCuts(SimTime at) => faults.Any(fault => fault.LosesAll && fault.During.Contains(at));
 
     internal bool HasRandomDelays(SimTime at) => faults.Any(fault => fault.DelaysAtRandom && fault.During.Contains(at));

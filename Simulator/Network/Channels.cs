@@ -38,6 +38,8 @@ internal static class Channels
         MessageKind.Offer => Channel.PushTransactions,
         MessageKind.Pledge => Channel.PushGuarantees,
         MessageKind.Receipt => Channel.PushReceipts,
+
+        // An approval with a nonce answers a request, and so is unicast.
         MessageKind.Approval when message is Message.Pipeline.Approval { Nonce: 0 } => Channel.PushApprovals,
         MessageKind.ApprovalRequest => Channel.RequestApprovals,
         MessageKind.ChunkDataRequest => Channel.RequestChunks,

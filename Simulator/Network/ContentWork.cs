@@ -45,9 +45,12 @@ internal sealed class ContentWork(KeyedRandom random)
         Drawn(spec.ValidateCollection, collections, proposal.RandomKey) + Scan(spec, proposal, isLeader: false);
 
     /// <summary>The time to scan a cluster proposal's fork for duplicates.</summary>
-    public SimDuration Scan(ProcessingSpec spec, Message.OfCluster proposal, bool isLeader) =>
-        spec.DeduplicateTransaction is { } each
-        && proposal.Inner is Message.Proposal { Block.Payload: Payload.OfCluster payload }
-            ? Drawn(each, hashes, proposal.RandomKey).Times(isLeader ? payload.HashedToBuild : payload.HashedToValidate)
-            : SimDuration.Zero;
+    public SimDuration Scan(ProcessingSpec spec, Message.OfCluster proposal, bool isLeader)
+    {
+        if (spec.DeduplicateTransaction is not { } each) return SimDuration.Zero;
+        if (proposal.Inner is not Message.Proposal { Block.Payload: Payload.OfCluster payload })
+            return SimDuration.Zero;
+        long hashed = isLeader ? payload.HashedToBuild : payload.HashedToValidate;
+        return Drawn(each, hashes, proposal.RandomKey).Times(hashed);
+    }
 }

@@ -9,6 +9,7 @@ namespace FlowSim.Network;
 /// </remarks>
 internal sealed class Frontier
 {
+    // A key is a time in nanoseconds, followed by the member's bits. A bucket spans 2^19 ns, about half a millisecond.
     private const int MemberBits = 18;
     private const int BucketBits = 19;
     private const int Buckets = 1024;
@@ -18,6 +19,8 @@ internal sealed class Frontier
 
     /// <summary>Each bucket's first entry, as a one-based index. The last bucket holds all later times.</summary>
     private readonly int[] heads = new int[Buckets];
+
+    /// <summary>The links of the buckets' unsorted lists. Index 0 ends a list.</summary>
     private (long Key, int Next)[] entries = new (long, int)[256];
     private int used;
     private int waiting;
@@ -71,14 +74,18 @@ internal sealed class Frontier
         }
 
         current += 1 + heads.AsSpan(current + 1).IndexOfAnyExcept(0);
-        ((long Key, int Next)[] linked, long[] keys, int count) = (entries, sorted, 0);
+        (long Key, int Next)[] linked = entries;
+        long[] keys = sorted;
+        int count = 0;
         for (int entry = heads[current]; entry != 0; entry = linked[entry].Next)
             Insert(keys, 0, unchecked(count++), linked[entry].Key);
-        (heads[current], end, waiting) = (0, count, waiting - count);
+        heads[current] = 0;
+        end = count;
+        waiting -= count;
         return true;
     }
 
-    /// <summary>Both arrays have room for all keys of a search, so that sorting needs no check.</summary>
+    /// <summary>Doubles both arrays. Each has room for all keys of a search, so that sorting needs no check.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void Grow()
     {

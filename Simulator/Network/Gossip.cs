@@ -89,25 +89,23 @@ internal sealed class Gossip
         mesh.Advance(now);
 
         ulong randomKey = Mix64.Then(message.RandomKey, peers.Keys[from]);
-        // A further call for the same publication reuses its routes. A new one is pushed along the mesh's edges. A
-        // refused one reaches nobody, and is marked as recovered so that no recovery is tried below.
-        if (last.Query.Mesh != mesh || last.Query.RandomKey != randomKey || last.At != at)
+        bool isNew = last.Query.Mesh != mesh || last.Query.RandomKey != randomKey || last.At != at;
+        if (isNew)
         {
+            bool isSelectable = message.Kind is MessageKind.Proposal or MessageKind.Timeout or MessageKind.Certificate;
             RouteQuery query = new(mesh, mesh.PositionOf(from), sending.OnTheWire.Nanoseconds, sending.FreeFrom(at),
-                randomKey, message.Kind is MessageKind.Proposal or MessageKind.Timeout or MessageKind.Certificate
-                    ? firstHops[from]
-                    : null, sending.Bytes);
+                randomKey, isSelectable ? firstHops[from] : null, sending.Bytes);
             bool isRefused = Refuses(from, message, sending.Bytes);
-            Routes routes = isRefused ? finder.Nowhere(query)
-                : peers.HasRandomFaults ? finder.Push(query) : Cached(topic, channel, query);
+            Routes routes = isRefused ? finder.Nowhere(query) : PushRoutes(topic, channel, query);
+
+            // A refused message counts as recovered, so that no recovery is tried below.
             last = (query, at, new Published(routes, sending.Depart(at, routes.Copies)), IsRecovered: isRefused);
             Traffic?.Add(now, topic.Sent, routes, sending.Bytes);
             if (routes.MissesSome && !isRefused && topic.HasNewlySplit())
                 report(from, new Notice.MeshSplit(Channels.NameOf(channel)));
         }
 
-        // Members that the push missed get the message later, mostly after an IHAVE announcement. Those routes are
-        // computed only once a target needs them.
+        // Recovery: members that the push missed get the message later, mostly after an IHAVE announcement. Those routes are computed only once a target needs them.
         if (!last.IsRecovered && last.Published.Routes.MissesSome && Misses(last.Published, targets))
         {
             Route[] storage = ReusesArrays(channel) ? topic.Recovered : new Route[mesh.Members.Length];
@@ -139,6 +137,10 @@ internal sealed class Gossip
         return false;
     }
 
+    /// <summary>The routes along the mesh's edges. They are cached, unless faults affect each message at random.</summary>
+    private Routes PushRoutes(Topic topic, Channel channel, in RouteQuery query) =>
+        peers.HasRandomFaults ? finder.Push(query) : Cached(topic, channel, query);
+
     private Routes Cached(Topic topic, Channel channel, in RouteQuery query)
     {
         int bits = query.Wire >> MinWireBits == 0 ? 0 : BitOperations.Log2((ulong)query.Wire);
@@ -158,8 +160,7 @@ internal sealed class Gossip
         return repair.Repair(outdated, storage ?? [.. outdated.All]);
     }
 
-    /// <summary>Whether the next publication may overwrite a channel's routes. It must not on the main chain's
-    /// channel, whose timeout objects keep theirs.</summary>
+    /// <summary>Whether the next publication may overwrite a channel's routes. Not on the consensus committee's channel, where timeout objects in flight still refer to theirs.</summary>
     private bool ReusesArrays(Channel channel) => repair is not null && channel != Channel.ConsensusCommittee;
 
     /// <summary>Advances the meshes to the current period, which is a span in which no link fault or pause begins or
@@ -184,10 +185,10 @@ internal sealed class Gossip
         // Rebuild a cluster's topic if its members changed, as a recovery epoch may add some. Nodes subscribe to the
         // other topics when the run begins.
         int[]? members = cluster is { } id ? audiences.Get(Audience.Of(id)) : null;
-        return topics[index] is { } topic && (members is null || members == topic.Mesh.Members)
-            ? topic
-            : topics[index] = new Topic(new TopicMesh(members ?? Subscribers(channel), peers, spec,
-                meshes.About((ulong)index), members is null ? SimTime.Zero : now));
+        if (topics[index] is { } topic && (members is null || members == topic.Mesh.Members)) return topic;
+        SimTime subscribedAt = members is null ? SimTime.Zero : now;
+        TopicMesh mesh = new(members ?? Subscribers(channel), peers, spec, meshes.About((ulong)index), subscribedAt);
+        return topics[index] = new Topic(mesh);
     }
 
     private int[] Subscribers(Channel channel) =>

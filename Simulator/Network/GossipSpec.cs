@@ -10,6 +10,8 @@ internal sealed record GossipSpec
 
     public static readonly GossipSpec FlowGo = new();
 
+    // A node's mesh is the set of peers to which it forwards messages. To graft is to add one, to prune to drop one.
+
     /// <summary>D: a heartbeat grafts or prunes a node's mesh to this many peers.</summary>
     public int Degree { get; init; } = 6;
 
@@ -39,7 +41,7 @@ internal sealed record GossipSpec
     /// </summary>
     internal SimDuration Settling => Heartbeat.Times(AnnouncedHeartbeats + 1);
 
-    /// <summary>An upper bound on hops in a repaired mesh: the depth of a tree of minimum degree, plus one.</summary>
+    /// <summary>An upper bound on hops in a repaired mesh: the depth of a tree of minimum degree, plus one. If all members are direct peers, it is 1.</summary>
     internal int MaxHops(int members)
     {
         int hops = 1;

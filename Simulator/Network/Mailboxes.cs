@@ -54,7 +54,7 @@ internal sealed class Mailboxes
     public bool TryAdd(SimTime at, int node, int from, Message message, Height height)
     {
         ref Box box = ref boxes[node];
-        if (height >= box.Limit || box.Count == Capacity || at <= scheduler.Now) return false;
+        if (height >= box.HeightLimit || box.Count == Capacity || at <= scheduler.Now) return false;
         if (box.Count == box.Mail.Length) Array.Resize(ref box.Mail, Math.Max(16, 2 * box.Count));
         box.Mail[box.Count++] = new QueuedCopy(at, scheduler.Reserve(1), from, message);
         box.Earliest = SimTime.Min(box.Earliest, at);
@@ -69,8 +69,8 @@ internal sealed class Mailboxes
     public void Limit(int node, Height limit)
     {
         ref Box box = ref boxes[node];
-        bool isLower = limit < box.Limit;
-        box.Limit = limit;
+        bool isLower = limit < box.HeightLimit;
+        box.HeightLimit = limit;
         if (isLower) Release(ref box, node);
     }
 
@@ -79,7 +79,7 @@ internal sealed class Mailboxes
         int kept = 0;
         foreach (ref readonly QueuedCopy copy in box.Mail.AsSpan(0, box.Count))
         {
-            if (HeightOf(copy.Message) < box.Limit) box.Mail[kept++] = copy;
+            if (HeightOf(copy.Message) < box.HeightLimit) box.Mail[kept++] = copy;
             else scheduler.PutBack(copy.ArrivalAt(node));
         }
 
@@ -93,7 +93,8 @@ internal sealed class Mailboxes
         ref Box box = ref boxes[node];
         if (box.Earliest > until.At) return 0;
         if (keys.Length < box.Count) (keys, taken) = (new long[2 * box.Count], new QueuedCopy[2 * box.Count]);
-        (SimTime first, int count, int kept) = (box.Earliest, 0, 0);
+        SimTime first = box.Earliest;
+        (int count, int kept) = (0, 0);
         box.Earliest = SimTime.Never;
         foreach (ref readonly QueuedCopy copy in box.Mail.AsSpan(0, box.Count))
         {
@@ -122,7 +123,9 @@ internal sealed class Mailboxes
     {
         public QueuedCopy[] Mail;
         public SimTime Earliest;
-        public Height Limit;
+
+        /// <summary>The node cannot react to receipts below this height, nor to guarantees unless it is 0.</summary>
+        public Height HeightLimit;
         public int Count;
 
         /// <summary>

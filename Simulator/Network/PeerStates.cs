@@ -27,12 +27,9 @@ internal sealed class PeerStates
         isOnline = new bool[keys.Length];
         resumes = new SimTime[keys.Length];
         pauses = [.. faults.Where(fault => fault.Effect.IsFrozen)];
-        boundaries =
-        [
-            .. linkFaults.Windows.Concat(pauses.Select(pause => pause.During))
-                .SelectMany(window => (SimTime[])[window.From, window.Until]).Append(SimTime.Never)
-                .Distinct().OrderBy(at => at.Nanoseconds),
-        ];
+        IEnumerable<Window> windows = linkFaults.Windows.Concat(pauses.Select(pause => pause.During));
+        IEnumerable<SimTime> edges = windows.SelectMany(window => (SimTime[])[window.From, window.Until]);
+        boundaries = [.. edges.Append(SimTime.Never).Distinct().OrderBy(at => at.Nanoseconds)];
     }
 
     /// <summary>The stable key of each node.</summary>

@@ -26,7 +26,10 @@ internal sealed class RedundantReceipts(EventScheduler scheduler, int nodes)
     /// <summary>A slower copy is delivered, as it would keep all later multicasts in memory.</summary>
     private static readonly SimDuration LongestFlight = SimDuration.FromSeconds(10);
 
+    /// <summary>For each node, which receipts it uses, and the time from which its copies may be skipped.</summary>
     private readonly (ReceiptUse Use, SimTime From)[] receivers = new (ReceiptUse, SimTime)[nodes];
+
+    /// <summary>The earliest copy for each recent block: a row per height, and a column per node.</summary>
     private readonly EarliestCopy[] earliest = new EarliestCopy[Heights * nodes];
     private readonly Queue<Multicast> inFlight = new();
     private readonly Stack<Multicast> pool = new();

@@ -17,7 +17,7 @@ internal readonly record struct RouteQuery(
 
 /// <summary>Finds when a published message first reaches each member of its topic, by Dijkstra's algorithm.</summary>
 /// <remarks>An edge's cost is the queueing and transmission time on the sender's uplink, the latency under link faults,
-/// and the per-hop cost. The mesh and the online nodes are those at publication time.</remarks>
+/// and the per-hop cost. The mesh and the online nodes are those at publication time. A holder is a member that has the message, and a turn is a copy's position, from 1, among those that it sends. Times are nanoseconds since publication.</remarks>
 internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults linkFaults,
     PeerStates peers, KeyedRandom random)
 {
@@ -47,20 +47,21 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
         Array.Fill(routes, Route.None);
         Array.Fill(times, Unreached, 0, count);
         Array.Clear(isSettled, 0, count);
-        (routes[query.Origin], times[query.Origin]) = (new Route(0, 0, 0, query.Origin), 0);
+        routes[query.Origin] = AtOrigin(query.Origin);
+        times[query.Origin] = 0;
         isSettled[query.Origin] = true;
-        int copies = Forward(query.Origin, 0);
+        int copies = Forward(query.Origin, pause: 0);
         (TopicMesh mesh, bool isCalm) = (query.Mesh, linkFaults.HasNoFaults);
         long[][] latencies = mesh.Latencies ??= links.BaseLatenciesAmong(mesh.Members);
         while (TrySettle(out int member))
         {
-            if (peers.ResumesAt(mesh.Members[member]) != SimTime.Zero) continue;
+            if (IsPaused(member)) continue;
             ReadOnlySpan<int> targets = mesh.PeersOf(member);
             if (isCalm && targets.Length <= MaskBits) ForwardWithoutFaults(member, targets, latencies[member]);
-            else Forward(member, 0);
+            else Forward(member, pause: 0);
         }
 
-        return new Routes(query.Mesh, peers, query.Origin, copies, routes, null);
+        return new Routes(query.Mesh, peers, query.Origin, copies, routes, isAnnounced: null);
     }
 
     /// <summary>Returns routes that reach no other member, for a message that does not leave its publisher.</summary>
@@ -68,8 +69,8 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     {
         var none = new Route[wanted.Mesh.Members.Length];
         Array.Fill(none, Route.None);
-        none[wanted.Origin] = new Route(0, 0, 0, wanted.Origin);
-        return new Routes(wanted.Mesh, peers, wanted.Origin, 0, none, null);
+        none[wanted.Origin] = AtOrigin(wanted.Origin);
+        return new Routes(wanted.Mesh, peers, wanted.Origin, copies: 0, none, isAnnounced: null);
     }
 
     /// <summary>Adds routes to the members that the mesh missed. They get the message after an IHAVE announcement, or
@@ -88,12 +89,20 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
             if (!isSettled[member] && peers.IsOnline(NodeOf(member))) missing.Add(member);
         }
 
-        if ((pushed.IsPartitioned ??= IsPartitioned()) && query.Begin + spec.Settling < peers.PeriodEnd) return pushed;
+        // Nothing can be recovered across a partition that outlasts the announcements.
+        pushed.IsPartitioned ??= IsPartitioned();
+        if (pushed.IsPartitioned.Value && query.Begin + spec.Settling < peers.PeriodEnd) return pushed;
+
+        // Of the members that the push reached, only the paused ones have yet to forward.
         for (int member = 0; member < routes.Length; member++)
             if (isSettled[member]) PassOn(member, forwards: peers.ResumesAt(NodeOf(member)) > SimTime.Zero);
         while (TrySettle(out int member)) PassOn(member, forwards: true);
         return new Routes(query.Mesh, peers, query.Origin, pushed.Copies, routes, isAnnounced);
     }
+
+    private static Route AtOrigin(int origin) => new(Latency: 0, Wait: 0, Turns: 0, Via: origin);
+
+    private bool IsPaused(int member) => peers.ResumesAt(NodeOf(member)) != SimTime.Zero;
 
     private bool IsPartitioned()
     {
@@ -150,7 +159,8 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
         if (candidates == 0) return;
         ref readonly Route held = ref routes[holder];
         // Edges are symmetric, but a Byzantine publisher may have sent outside the mesh.
-        int skipped = targets.IndexOf(held.Via) is var sender and >= 0 ? sender : targets.Length;
+        int skipped = targets.IndexOf(held.Via);
+        if (skipped < 0) skipped = targets.Length;
         unchecked
         {
             for (; candidates != 0; candidates &= candidates - 1)
@@ -189,11 +199,11 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     private void Send(int holder, int peer, long pause, int turn, long latency)
     {
         long departure = times[holder] + pause + (turn * query.Wire);
-        long arrival = Cross(NodeOf(holder), NodeOf(peer), departure, latency, 0, query.Bytes);
+        long arrival = Cross(NodeOf(holder), NodeOf(peer), departure, latency, attempt: 0, query.Bytes);
         if (arrival == Unreached) return;
         ref readonly Route held = ref routes[holder];
         long wait = pause + (arrival - departure - latency) + hopCost;
-        Offer(peer, new Route(held.Latency + latency, held.Wait + wait, held.Turns + turn, holder), false);
+        Offer(peer, new Route(held.Latency + latency, held.Wait + wait, held.Turns + turn, holder), announced: false);
     }
 
     /// <summary>
@@ -220,6 +230,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
         }
     }
 
+    /// <summary>Follows an IHAVE, its IWANT and the message across a link. They use three consecutive attempt numbers.</summary>
     private void Request(int holder, int member, long announced, ulong attempt)
     {
         (int from, int to) = (NodeOf(holder), NodeOf(member));
@@ -228,14 +239,14 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
         if (at != Unreached) at = Cross(to, from, at, links.BaseLatency(to, from), attempt + 1, ControlBytes);
         if (at != Unreached) at = Cross(from, to, at + query.Wire, latency, attempt + 2, query.Bytes);
         if (at == Unreached) return;
-        Offer(member, new Route(latency, at - latency + hopCost, 0, holder), true);
+        Offer(member, new Route(latency, at - latency + hopCost, Turns: 0, holder), announced: true);
     }
 
     /// <summary>When a copy arrives over one link, counted from publication.</summary>
     private long Cross(int from, int to, long departure, long latency, ulong attempt, long bytes)
     {
         if (linkFaults.HasNoFaults) return departure + latency;
-        SimTime leaves = query.Begin + new SimDuration(departure) ?? peers.PeriodStart;
+        SimTime leaves = query.Begin is { } begin ? begin + new SimDuration(departure) : peers.PeriodStart;
         SimTime arrives = linkFaults.Strike(leaves, from, to, leaves + new SimDuration(latency),
             unchecked(query.RandomKey + attempt), bytes).First;
         return arrives == SimTime.Never ? Unreached : departure + (arrives - leaves).Nanoseconds;

@@ -6,7 +6,7 @@ namespace FlowSim.Network;
 /// </summary>
 /// <remarks>Without faults and transmission times, a member's route comes from the peer with the earliest offer. Among
 /// equal offers, it comes from the peer that <see cref="RouteFinder"/> settles first: by time, then by position. That
-/// order needs a positive cost per hop.</remarks>
+/// order needs a positive cost per hop. A holder is a member that has the message. Its offer to a peer is the time at which its copy would arrive, and a turn is that copy's position among those that it sends.</remarks>
 internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, PeerStates peers)
 {
     private readonly long hopCost = spec.HopCost.Nanoseconds;
@@ -39,7 +39,7 @@ internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, 
 
         foreach (int member in affected.Items()) isAffected[member] = isSettled[member] = false;
         affected.Clear();
-        return new Routes(mesh, peers, origin, mesh.PeersOf(origin).Length, routes, null);
+        return new Routes(mesh, peers, origin, mesh.PeersOf(origin).Length, routes, isAnnounced: null);
     }
 
     private static long TimeOf(in Route route) => unchecked(route.Latency + route.Wait);
@@ -104,7 +104,7 @@ internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, 
         long best = known.Exists ? TimeOf(known) : long.MaxValue;
         if (offered > best) return false;
         if (offered == best && !SettlesBefore(holder, known.Via)) return false;
-        known = new Route(held.Latency + latency, held.Wait + hopCost, 0, holder);
+        known = new Route(held.Latency + latency, held.Wait + hopCost, Turns: 0, holder);
         MarkAffected(member);
         return offered < best;
     }
@@ -115,7 +115,7 @@ internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, 
         return time == otherTime ? member < other : time < otherTime;
     }
 
-    /// <summary>A changed edge also moves its siblings' places in the sender's queue, and so their subtrees.</summary>
+    /// <summary>Recomputes the turns around the affected members. A changed edge also moves its siblings' places in the sender's queue, and so delays or advances their subtrees.</summary>
     private void RecountTurns(TopicMesh mesh, int origin)
     {
         foreach (int member in affected.Items())

@@ -5,7 +5,7 @@ namespace FlowSim.Network;
 /// <summary>The GossipSub mesh of one topic: which members forward its messages to which.</summary>
 /// <remarks>
 /// <para>Members are addressed by their position in <see cref="Members"/>. A node that goes offline loses its edges at
-/// once. Each member grafts and prunes at its own heartbeat. Heartbeats are not events: they are applied lazily, when
+/// once. Each member grafts (adds) and prunes edges at its own heartbeat. Heartbeats are not events: they are applied lazily, when
 /// the mesh is used or its members change.</para>
 /// <para>An edge across a partition does not count towards a degree, and works again when the partition ends. Peer
 /// scores and the prune backoff are not modelled.</para>
@@ -221,14 +221,16 @@ internal sealed class TopicMesh
         }
     }
 
+    /// <summary>The eligible peer with the lowest draw, to graft or to prune; -1 if there is none.</summary>
     private int FirstCandidate(int member, KeyedRandom.Purpose rank, bool grafts)
     {
         (int first, ulong min) = (-1, ulong.MaxValue);
         for (int peer = 0; peer < Members.Length; peer++)
         {
             ulong draw = rank.DrawPrepared(preparedKeys[peer]);
-            if (draw <= min && peer != member && peers.IsOnline(Members[peer]) && AreConnected(member, peer)
-                && edges[member].Contains(peer) != grafts) (first, min) = (peer, draw);
+            if (draw > min || peer == member || !peers.IsOnline(Members[peer]) || !AreConnected(member, peer)) continue;
+            bool isInMesh = edges[member].Contains(peer);
+            if (isInMesh != grafts) (first, min) = (peer, draw);
         }
 
         return first;

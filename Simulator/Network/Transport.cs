@@ -35,6 +35,7 @@ internal sealed class Transport(
     BroadcastOrder order,
     StaleMessageFilter isPast, DeliverySchedule? schedule, DeliveryListener? listener = null, Gossip? gossip = null)
 {
+    /// <summary>Whether nothing changes or observes single copies.</summary>
     private readonly bool isQuiet = linkFaults.HasNoFaults && schedule is null && listener is null;
 
     /// <summary>The number of copies that were already stale when sent.</summary>
@@ -94,6 +95,8 @@ internal sealed class Transport(
         Links.Sending sending = links.Begin(from, message);
         int next = order.First(from, audience, message);
         bool isPublished = TryPublish(at, from, audience, message, sending, out Published published);
+
+        // Shortcut: the timeout buffer stores the whole broadcast, and computes its copies when they are needed.
         if (isQuiet && message is Message.Timeout timeout && Gatherer is { } gatherer)
         {
             SimTime begin = isPublished ? published.Begin : sending.Depart(at, audience.Length - 1);
@@ -105,8 +108,9 @@ internal sealed class Transport(
             return;
         }
 
-        if ((isQuiet || (isPublished && schedule is null)) && Mailboxes is { } mailboxes
-            && Mailboxes.HeightOf(message) is { } height)
+        // Shortcut: receipts and guarantees go to mailboxes, or are only counted.
+        bool arrivesOnceUnchanged = isQuiet || (isPublished && schedule is null);
+        if (arrivesOnceUnchanged && Mailboxes is { } mailboxes && Mailboxes.HeightOf(message) is { } height)
         {
             RedundantReceipts.Multicast? skipped = SkippedCopiesOf(message, from, audience);
             for (int i = 0; i < audience.Length; i++)
@@ -136,6 +140,7 @@ internal sealed class Transport(
         }
     }
 
+    /// <summary>Begins the record of a receipt's redundant copies. Null for other messages, and for the consensus nodes, which may use every receipt.</summary>
     private RedundantReceipts.Multicast? SkippedCopiesOf(Message message, int from, int[] audience)
     {
         if (message is not Message.Pipeline.Receipt receipt) return null;
@@ -232,6 +237,7 @@ internal sealed class OutboundQueues(int nodes)
 {
     private const int Kinds = 3;
 
+    /// <summary>For proposals, votes and timeout objects, in the order of <see cref="KindOf"/>.</summary>
     private static readonly int[] Capacities = [3, 20, 3];
 
     /// <summary>The queues by node and message kind, each created when it first finds the uplink busy.</summary>

@@ -19,8 +19,12 @@ internal sealed class BlockTable<T>
 
     public T? Find(Height height, BlockId id)
     {
-        if (height >= lowest && height.Value - lowest.Value < (ulong)firsts.Count
-            && firsts[(int)(height.Value - lowest.Value)] is (true, var first, var value) && first == id) return value;
+        if (height >= lowest && height.Value - lowest.Value < (ulong)firsts.Count)
+        {
+            (bool isUsed, BlockId firstId, T value) = firsts[(int)(height.Value - lowest.Value)];
+            if (isUsed && firstId == id) return value;
+        }
+
         return others.Count > 0 && others.TryGetValue((height, id), out T other) ? other : null;
     }
 

@@ -36,6 +36,8 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
         RunSpec spec, SimTime calmFrom, SimDuration view, SimDuration delay, bool isQuorumThere)
     {
         if (spec.Sync is not { } sync) return null;
+
+        // All times are in nanoseconds. A request's retry interval doubles with each attempt.
         Int128 shortest = ShortestView(spec.Parameters.CruiseControl);
         Int128 perBlock = spec.AllProcessing.Max(work => PerBlock(sync, work));
         if (perBlock >= shortest || 2 * Answers(spec, sync) > sync.ScanInterval.Nanoseconds) return null;
@@ -45,12 +47,20 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
         if (!isQuorumThere && trouble >= lastAttempt && LosesVoters(spec)) return null;
         Int128 attempts = (Int128)sync.MaxAttempts * sync.PollInterval.Nanoseconds
             + ((Int128)2 << sync.MaxAttempts) * sync.RetryInterval.Nanoseconds;
-        Int128 byIdentity = isQuorumThere ? 0 : (trouble / spec.Parameters.Pacemaker.MinTimeout.Nanoseconds + 2)
-            * (sync.ScanInterval + delay + delay).Nanoseconds;
-        return new CatchUp(Bounded(view.Nanoseconds + attempts + byIdentity + Skew(spec)),
-            Bounded(2 * perBlock * shortest / (shortest - perBlock)), (ulong)(trouble / shortest));
+        Int128 byIdentity = 0;
+        if (!isQuorumThere)
+        {
+            Int128 unfinalizedBlocks = trouble / spec.Parameters.Pacemaker.MinTimeout.Nanoseconds + 2;
+            byIdentity = unfinalizedBlocks * (sync.ScanInterval + delay + delay).Nanoseconds;
+        }
+
+        return new CatchUp(
+            Fixed: Bounded(view.Nanoseconds + attempts + byIdentity + Skew(spec)),
+            PerHeight: Bounded(2 * perBlock * shortest / (shortest - perBlock)),
+            MaxHeights: (ulong)(trouble / shortest));
     }
 
+    /// <summary>Caps a duration, so that sums of a few cannot overflow.</summary>
     private static SimDuration Bounded(Int128 nanoseconds) =>
         new((long)Int128.Min(nanoseconds, long.MaxValue / 16));
 
@@ -61,10 +71,11 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
     /// <summary>Time per block: fetching at the maximum rate, plus mean validation.</summary>
     private static Int128 PerBlock(SyncConfig sync, ProcessingSpec work)
     {
+        const int SignaturesPerProposal = 4;
         int perScan = int.Min(sync.MaxRequests * sync.MaxSize, sync.QueueCeiling / sync.ScansPerPoll);
         Int128 check = 0;
         for (int i = 0; i < Quantiles.Bins; i++)
-            check += work.ValidateProposal.Body[i] + 4 * work.CheckSignature.Body[i];
+            check += work.ValidateProposal.Body[i] + SignaturesPerProposal * work.CheckSignature.Body[i];
         return sync.ScanInterval.Nanoseconds / int.Max(1, perScan) + check / Quantiles.Bins;
     }
 
@@ -89,8 +100,8 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
     private static SimTime FirstFault(RunSpec spec, SimTime calmFrom)
     {
         SimTime first = calmFrom;
-        foreach (LinkFault fault in spec.LinkFaults) first = Earlier(first, fault.During.From);
-        foreach (NodeFault fault in spec.NodeFaults) first = Earlier(first, fault.During.From);
+        foreach (LinkFault fault in spec.LinkFaults) first = SimTime.Min(first, fault.During.From);
+        foreach (NodeFault fault in spec.NodeFaults) first = SimTime.Min(first, fault.During.From);
         return first;
     }
 
@@ -105,8 +116,6 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
 
         return false;
     }
-
-    private static SimTime Earlier(SimTime a, SimTime b) => a < b ? a : b;
 
     /// <summary>
     /// The largest clock offset of any fault: a backward clock jump delays a node's requests by that much.

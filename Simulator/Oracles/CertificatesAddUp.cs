@@ -67,7 +67,10 @@ internal sealed class CertificatesAddUp(CheckedNodes checkedNodes) : Oracle(
 
     private void Judge(in TraceEvent entry, QuorumCertificate qc)
     {
-        if (ReferenceEquals(qc, lastQc) || (qc.Weight == ulong.MaxValue && trusted.Contains(qc.BlockId))) return;
+        if (ReferenceEquals(qc, lastQc)) return;
+
+        // A root's QC has no signers, and is marked by the maximum weight.
+        if (qc.Weight == ulong.MaxValue && trusted.Contains(qc.BlockId)) return;
         Committee committee = CommitteeOf(entry, qc.View);
         ulong weight = WeightOf(qc.Signers, committee, out int shares);
         if (weight < committee.WeightToCertify || weight != qc.Weight)

@@ -15,12 +15,13 @@ internal sealed class CheckedNodes : NodeDirectory
     private readonly bool[] isHonest;
     private readonly bool[] isPunctual;
     private readonly View[] knownUntil;
+
+    /// <summary>For each node, when it learned of the views after a given one, in order.</summary>
     private readonly List<(View After, SimTime At)>?[] lessons;
     private readonly Parameters[] parameters;
     private readonly Dictionary<Committee, HashSet<NodeId>> keyHolders = [];
     private View? unsafeFrom;
 
-    /// <inheritdoc/>
     public CheckedNodes(RunSpec spec, IReadOnlyList<CommittedEpoch>? first = null)
         : base(spec, first)
     {
@@ -28,7 +29,11 @@ internal sealed class CheckedNodes : NodeDirectory
         isPunctual = Punctual();
         parameters = new Parameters[Nodes];
         for (int node = 0; node < Nodes; node++)
-            parameters[node] = spec.ParametersOf(node < spec.Upgrade?.Initial.Count ? spec.Upgrade.Initial[node] : 0);
+        {
+            int image = node < spec.Upgrade?.Initial.Count ? spec.Upgrade.Initial[node] : 0;
+            parameters[node] = spec.ParametersOf(image);
+        }
+
         knownUntil = new View[Nodes];
         lessons = new List<(View, SimTime)>?[Nodes];
         Array.Fill(knownUntil, spec.Protocol is null ? new View(ulong.MaxValue) : Epochs.Newest.Timing.FinalView);
@@ -56,10 +61,10 @@ internal sealed class CheckedNodes : NodeDirectory
     internal SimTime KnownSince(NodeId node, View view)
     {
         if (!Knows(node, view)) return SimTime.Never;
-        List<(View After, SimTime At)>? learned = lessons[node.Index];
-        for (int i = (learned?.Count ?? 0) - 1; i >= 0; i--)
+        if (lessons[node.Index] is not { } learned) return SimTime.Zero;
+        for (int i = learned.Count - 1; i >= 0; i--)
         {
-            if (view > learned![i].After) return learned[i].At;
+            if (view > learned[i].After) return learned[i].At;
         }
 
         return SimTime.Zero;
@@ -82,7 +87,6 @@ internal sealed class CheckedNodes : NodeDirectory
     /// </remarks>
     public bool IsSafetyOwed(View view) => unsafeFrom is not { } from || view < from;
 
-    /// <inheritdoc/>
     public override bool Learn(EpochState state)
     {
         if (!base.Learn(state)) return false;
@@ -216,6 +220,8 @@ internal sealed class ProcessExits(CheckedNodes checkedNodes, Stabilization stab
         }
 
         if (!CheckedNodes.IsHonest(entry.Node)) return;
+
+        // A stop that an injected fault causes is already known from the spec.
         foreach (NodeFault fault in CheckedNodes.Spec.NodeFaults)
         {
             if (fault.Effect.IsDown && fault.During.From == entry.At && fault.Nodes.Contains(entry.Node.Index))

@@ -186,11 +186,11 @@ internal sealed class TargetsFollowViews(CheckedNodes cast) : FinalizedStates(
         ulong exact = added * setup.TargetDurationSeconds / planned;
         JudgeGrowth(entry, step, "end", unchecked(timing.TargetEndTimeSeconds - setup.TargetEndTimeSeconds), exact);
         JudgeGrowth(entry, step, "length", timing.TargetDurationSeconds - setup.TargetDurationSeconds, exact);
-        if (step.After.Epochs.Next is { Commit: not null, Setup: var next }
-            && next.TargetEndTimeSeconds != unchecked(timing.TargetEndTimeSeconds + next.TargetDurationSeconds)
-            && !(keepsSchedule && next.TargetEndTimeSeconds == Scheduled(next)))
-            throw Broken(entry, step.View, $"epoch {next.Counter} is scheduled to end at {next.TargetEndTimeSeconds} s",
-                $"it lasts {next.TargetDurationSeconds} s, and the one before ends at {timing.TargetEndTimeSeconds} s");
+        if (step.After.Epochs.Next is not { Commit: not null, Setup: var next }) return;
+        if (next.TargetEndTimeSeconds == unchecked(timing.TargetEndTimeSeconds + next.TargetDurationSeconds)) return;
+        if (keepsSchedule && next.TargetEndTimeSeconds == Scheduled(next)) return;
+        throw Broken(entry, step.View, $"epoch {next.Counter} is scheduled to end at {next.TargetEndTimeSeconds} s",
+            $"it lasts {next.TargetDurationSeconds} s, and the one before ends at {timing.TargetEndTimeSeconds} s");
     }
 
     /// <summary>An epoch's target end time on the original schedule, which ignores extensions.</summary>

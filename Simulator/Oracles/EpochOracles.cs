@@ -107,10 +107,11 @@ internal sealed class EpochEndsOnTime(CheckedNodes checkedNodes, Stabilization s
             if (spec.Protocol is not null && (node.FirstEpoch > 0 || node.LastEpoch < int.MaxValue)) return false;
         }
 
-        return spec.Protocol?.Governance.Count is null or 0;
+        bool hasGovernance = spec.Protocol?.Governance.Count > 0;
+        return !hasGovernance;
     }
 
-    /// <summary>Whether the controller can meet the epoch's schedule.</summary>
+    /// <summary>Whether the controller could meet the schedule of the epoch that has just ended.</summary>
     private bool IsSteerable(EpochTiming timing)
     {
         long began = epoch == 1 ? 0 : CheckedNodes.Epochs.All[epoch - 2].Timing.TargetEnd;
@@ -219,8 +220,8 @@ internal sealed class FallbackEndsByRecovery(CheckedNodes cast) : FinalizedState
     private static bool HasReason(in StateStep step)
     {
         EpochState before = step.Before.Epochs;
-        if (before.Next?.Commit is null && step.View.Value + step.Before.FinalizationSafetyThreshold
-            >= before.Current.FinalView.Value) return true;
+        bool isNearEnd = step.View.Value + step.Before.FinalizationSafetyThreshold >= before.Current.FinalView.Value;
+        if (before.Next?.Commit is null && isNearEnd) return true;
         foreach (ServiceEvent known in step.Sealed())
         {
             if (known is ServiceEvent.EpochSetup or ServiceEvent.EpochCommit or ServiceEvent.EpochRecover)
@@ -238,6 +239,8 @@ internal sealed class NodesHearAtFinality(CheckedNodes checkedNodes) : Oracle(
     "A node is notified of each protocol state change exactly once, when it finalizes the block.", checkedNodes)
 {
     private readonly Block?[] finalized = new Block?[checkedNodes.Nodes];
+
+    /// <summary>Whether a node's last finalized block changed the state, unreported so far; null if unknown.</summary>
     private readonly bool?[] isOwed = new bool?[checkedNodes.Nodes];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =

@@ -41,8 +41,7 @@ internal sealed class EventsCountWhenSealed(CheckedNodes cast) : FinalizedStates
         switch (known)
         {
             case ServiceEvent.EjectNode { Id: var node }
-                when after.Current.HasMember(node) && !after.Current.HasEjected(node)
-                    || after.Next?.HasMember(node) == true && !after.Next.HasEjected(node):
+                when IsUnejectedMember(after.Current, node) || IsUnejectedMember(after.Next, node):
                 throw Broken(entry, step.View, $"the block seals that {CheckedNodes.NameOf(node)} is ejected",
                     "it is still a member");
             case ServiceEvent.EpochSetup setup when !after.IsFallback && after.Next?.Setup.Key != setup.Key
@@ -55,6 +54,9 @@ internal sealed class EventsCountWhenSealed(CheckedNodes cast) : FinalizedStates
                     "it is not, and EFM is not active");
         }
     }
+
+    private static bool IsUnejectedMember(EpochEntry? epoch, NodeId node) =>
+        epoch is not null && epoch.HasMember(node) && !epoch.HasEjected(node);
 
     private static bool HasRecovered(in StateStep step)
     {

@@ -16,9 +16,8 @@ internal sealed class ExecutionFollowsTheChain : Oracle
     private Block? last;
 
     public ExecutionFollowsTheChain(CheckedNodes checkedNodes)
-        : base(
-    "A node executes only certified blocks, each after its parent and from its own result for the parent.",
-    checkedNodes)
+        : base("A node executes only certified blocks, each after its parent and from its own result for the parent.",
+            checkedNodes)
     {
         if (checkedNodes.Spec.AllRules.Any(rules => rules.FinalizesOnQc))
             ObservedNotices = [.. ObservedNotices, typeof(Notice.QcAssembled)];
@@ -150,7 +149,6 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         /// <summary>
         /// Records a disk rollback, after which the node may re-execute blocks with different results.
         /// </summary>
-        /// <param name="isGiven">Whether the node may have been given a sealed result to build on.</param>
         public void Restore(bool isGiven) => (isRestored, MayBeGiven) = (true, isGiven);
 
         /// <summary>Copies another node's blocks and results, when its disk is cloned.</summary>

@@ -145,11 +145,13 @@ internal sealed class FinalizationAdvances : Oracle
     private readonly double patience;
     private View highest;
     private View finalized;
+
+    /// <summary>How often four healthy leaders have followed each other since the last finalization.</summary>
     private int chances;
 
     public FinalizationAdvances(CheckedNodes checkedNodes, Stabilization stabilization)
-        : base(
-    "Once the network is stable, blocks are finalized when enough consecutive leaders are healthy.", checkedNodes)
+        : base("Once the network is stable, blocks are finalized when enough consecutive leaders are healthy.",
+            checkedNodes)
     {
         this.stabilization = stabilization;
         (PacemakerConfig pacemaker, CruiseControlConfig cruise) = checkedNodes.Spec.Parameters;
@@ -169,7 +171,8 @@ internal sealed class FinalizationAdvances : Oracle
         if (!isOwed) return;
         if (!stabilization.IsLivenessOwed)
         {
-            (highest, chances) = (entry.Notice is Notice.EnteredView entered ? entered.View : highest, 0);
+            if (entry.Notice is Notice.EnteredView entered) highest = entered.View;
+            chances = 0;
             return;
         }
 

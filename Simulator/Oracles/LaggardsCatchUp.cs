@@ -15,8 +15,8 @@ internal sealed class LaggardsCatchUp(CheckedNodes checkedNodes, Stabilization s
 
     private readonly Block[] finalized = Repeated(checkedNodes.Root, checkedNodes.Nodes);
     private readonly SimTime[] joined = new SimTime[checkedNodes.Nodes];
-    private readonly Queue<(Block Block, SimTime Made, SimTime By)> promises = new();
-    private readonly Queue<(Block Block, SimTime Made, SimTime By)> latePromises = new();
+    private readonly Queue<(Block Block, SimTime FinalizedAt, SimTime By)> promises = new();
+    private readonly Queue<(Block Block, SimTime FinalizedAt, SimTime By)> latePromises = new();
     private readonly ulong tolerance = (ulong)(checkedNodes.Spec.Sync?.Tolerance ?? 0);
     private ulong promised;
     private SimTime owedFrom;

@@ -28,9 +28,12 @@ internal sealed class LeaderLog
 
     /// <summary>A view's leader, predicted from the newest certified block if necessary; null if its epoch is unknown.
     /// </summary>
-    public NodeId? FindLeader(View view) =>
-        (view >= first && view.Value - first.Value < (ulong)views.Count ? views[IndexOf(view)].Leader : null)
-        ?? ChoiceOf(foremost).After(certified, view);
+    public NodeId? FindLeader(View view)
+    {
+        bool isLogged = view >= first && view.Value - first.Value < (ulong)views.Count;
+        if (isLogged && views[IndexOf(view)].Leader is { } leader) return leader;
+        return ChoiceOf(foremost).After(certified, view);
+    }
 
     /// <summary>The leader selection that a node currently uses.</summary>
     public LeaderChoice ChoiceOf(NodeId node) => choices[node.Index];
@@ -44,7 +47,8 @@ internal sealed class LeaderLog
                 break;
             case Notice.Built { Block: var block }:
                 uncertified.Add(block);
-                if (!views[Reach(block.View)].HasBuilt) views[IndexOf(block.View)] = (block.Proposer, true);
+                int index = Reach(block.View);
+                if (!views[index].HasBuilt) views[index] = (block.Proposer, HasBuilt: true);
                 break;
             case Notice.QcAssembled { Qc: var qc } when qc.View > certified.View:
                 Certify(qc);
@@ -54,7 +58,7 @@ internal sealed class LeaderLog
                 break;
             case Notice.EnteredView { View: var view } when views[Reach(view)].Leader is null:
                 foremost = entry.Node;
-                views[IndexOf(view)] = (FindLeader(view), false);
+                views[IndexOf(view)] = (FindLeader(view), HasBuilt: false);
                 break;
         }
     }

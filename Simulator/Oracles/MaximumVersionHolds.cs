@@ -1,3 +1,4 @@
+using FlowSim.Specs;
 using FlowSim.Upgrades;
 
 namespace FlowSim.Oracles;
@@ -16,10 +17,7 @@ internal sealed class MaximumVersionHolds(CheckedNodes checkedNodes) : Oracle(
     /// <summary>The heights of the blocks for which some image exceeds the maximum version.</summary>
     private readonly Dictionary<BlockId, Height> capped = [];
 
-    private readonly VersionBoundary[] ranges = checkedNodes.Spec.Upgrade?.Strategy.InitialRange is { } initial
-        ? [initial, .. (checkedNodes.Spec.Protocol?.Governance ?? []).Select(act => act.Call)
-            .OfType<ContractCall.SetBoundary>().Select(set => set.Boundary)]
-        : [];
+    private readonly VersionBoundary[] ranges = RequestedRanges(checkedNodes.Spec);
 
     public override IReadOnlyList<Type> ObservedNotices =>
         ranges.Length > 0 ? [typeof(Notice.Runs), typeof(Notice.Executed), typeof(Notice.ChunkFault)] : [];
@@ -40,6 +38,14 @@ internal sealed class MaximumVersionHolds(CheckedNodes checkedNodes) : Oracle(
                 Check(entry, fault.BlockId, "reported a chunk fault at");
                 break;
         }
+    }
+
+    /// <summary>The initial version range and all that governance requests; none in a run without a maximum.</summary>
+    private static VersionBoundary[] RequestedRanges(RunSpec spec)
+    {
+        if (spec.Upgrade?.Strategy.InitialRange is not { } initial) return [];
+        IEnumerable<ContractCall> calls = (spec.Protocol?.Governance ?? []).Select(act => act.Call);
+        return [initial, .. calls.OfType<ContractCall.SetBoundary>().Select(set => set.Boundary)];
     }
 
     private void Check(in TraceEvent entry, BlockId block, string did)

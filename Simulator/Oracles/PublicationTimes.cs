@@ -16,6 +16,8 @@ internal sealed class PublicationTimes(CheckedNodes cast) : Oracle(
     private readonly BlockId[] observed = new BlockId[cast.Nodes];
     private readonly BlockId[] taken = new BlockId[cast.Nodes];
     private readonly SimTime[] target = new SimTime[cast.Nodes];
+
+    /// <summary>The shortest time before publication at which any image builds late; the maximum if none does.</summary>
     private readonly long shortestLead = cast.Spec.AllRules.Select(rules => rules.BuildLead.Nanoseconds)
         .Where(lead => lead > 0).Append(long.MaxValue).Min();
 
@@ -56,23 +58,24 @@ internal sealed class PublicationTimes(CheckedNodes cast) : Oracle(
         }
     }
 
-    private void Judge(in TraceEvent entry, Notice.Built due)
+    private void Judge(in TraceEvent entry, Notice.Built notice)
     {
-        built.TryAdd(due.Block.View, (entry.Node, due.Target, entry.At), out _);
-        built.Prune(due.Block.View);
-        SimTime couldBuild = entry.At - due.Wait;
-        SimTime expected = TargetUnder(CheckedNodes.ParametersOf(entry.Node).CruiseControl,
-            entry.Node, due.Block, couldBuild);
-        foreach (CruiseControlConfig earlier in replaced.Since(entry.Node, due.Block.Qc.View))
+        Block block = notice.Block;
+        built.TryAdd(block.View, (entry.Node, notice.Target, entry.At), out _);
+        built.Prune(block.View);
+        SimTime couldBuild = entry.At - notice.Wait;
+        CruiseControlConfig current = CheckedNodes.ParametersOf(entry.Node).CruiseControl;
+        SimTime expected = TargetUnder(current, entry.Node, block, couldBuild);
+        foreach (CruiseControlConfig earlier in replaced.Since(entry.Node, block.Qc.View))
         {
-            if (TargetUnder(earlier, entry.Node, due.Block, couldBuild) == due.Target) expected = due.Target;
+            if (TargetUnder(earlier, entry.Node, block, couldBuild) == notice.Target) expected = notice.Target;
         }
 
-        if (due.Wait > SimDuration.Zero && expected > couldBuild && (expected - entry.At).Nanoseconds < shortestLead)
-            throw Broken(entry, due.Block.View, $"defers building until {entry.At.Nanoseconds} ns",
+        if (notice.Wait > SimDuration.Zero && expected > couldBuild && (expected - entry.At).Nanoseconds < shortestLead)
+            throw Broken(entry, block.View, $"defers building until {entry.At.Nanoseconds} ns",
                 $"that leaves less than its lead time before the target of {expected.Nanoseconds} ns");
-        if (due.Target != expected)
-            throw Broken(entry, due.Block.View, $"schedules publication for {due.Target.Nanoseconds} ns",
+        if (notice.Target != expected)
+            throw Broken(entry, block.View, $"schedules publication for {notice.Target.Nanoseconds} ns",
                 $"the controller's target is {expected.Nanoseconds} ns");
     }
 

@@ -57,6 +57,7 @@ internal sealed class NoContradiction(CheckedNodes cast) : Oracle(
     }
 }
 
+/// <summary>Checks that only a view's committee members sign messages in it.</summary>
 internal sealed class OnlyMembersSpeak(CheckedNodes cast) : Oracle(
     "Only members of a view's committee vote, propose and time out in it, each under its own identity.", cast)
 {

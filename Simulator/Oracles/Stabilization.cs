@@ -121,7 +121,7 @@ internal sealed class Stabilization
             .Max(parameters => SimDuration.Max(parameters.CruiseControl.MaxViewDuration,
                 parameters.CruiseControl.FallbackProposalDelay));
 
-    /// <summary>The same for the views of a cluster.</summary>
+    /// <summary>A timeout that no cluster view with healthy leaders outlasts in a network without faults.</summary>
     internal static SimDuration AmpleClusterTimeout(RunSpec spec) => Longest(spec).Times(4, 1)
         + spec.Pipeline!.OfNodes.Select(switches => switches.Spec).Append(spec.Pipeline)
             .Max(pipeline => pipeline.Clusters.ProposalDelay);
@@ -185,7 +185,8 @@ internal sealed class Stabilization
     {
         horizon = new View(highest.Value + reserve);
         SimTime owed = Owed();
-        if ((owed == SimTime.Never) != IsLivenessOwed) return;
+        bool willBeRequired = owed != SimTime.Never;
+        if (willBeRequired == IsLivenessOwed) return;
         notBefore = at + LongestView;
         OwedFrom = SimTime.Max(owed, notBefore);
     }
@@ -201,11 +202,12 @@ internal sealed class Stabilization
         if (owed != OwedFrom) OwedFrom = SimTime.Max(SimTime.Max(owed, at), notBefore);
     }
 
-    private SimTime Owed() =>
-        !isTimely ? SimTime.Never
-        : HasQuorum(Attendance.There, horizon) ? From
-        : HasQuorum(Attendance.Away, horizon) ? BackFrom
-        : SimTime.Never;
+    private SimTime Owed()
+    {
+        if (!isTimely) return SimTime.Never;
+        if (HasQuorum(Attendance.There, horizon)) return From;
+        return HasQuorum(Attendance.Away, horizon) ? BackFrom : SimTime.Never;
+    }
 
     private Attendance Get(NodeId node) => isBorn[node.Index] ? attendance[node.Index] : Attendance.Lost;
 
@@ -226,6 +228,8 @@ internal sealed class Stabilization
         bool isForever = fault.During.Until == SimTime.Never;
         bool isLate = effect.IsFrozen || effect.CostPerMillion != Impairment.NormalCost;
         From = SimTime.Max(From, effect.IsDown && isForever ? fault.During.From : fault.During.Until);
+
+        // After an outage, the process may take the longest possible time to start up.
         if (effect.IsDown && !isForever && checkedNodes.Spec.Upgrade is { } upgrade)
             From = SimTime.Max(From, fault.During.Until + upgrade.StartUpAt(ulong.MaxValue));
         foreach (int node in fault.Nodes.Members)
@@ -235,13 +239,14 @@ internal sealed class Stabilization
         }
     }
 
+    /// <summary>Lowers a node's attendance; it never improves.</summary>
     private void Note(int node, Attendance noted)
     {
         if (noted > attendance[node]) attendance[node] = noted;
     }
 
     /// <summary>
-    /// Whether the members that know a view's epoch, and whose <c>OfflineInference</c> is no worse than the given one,
+    /// Whether the members that know a view's epoch, and whose <see cref="Attendance"/> is no worse than the given one,
     /// form a quorum.
     /// </summary>
     private bool HasQuorum(Attendance atMost, View known)
@@ -262,12 +267,12 @@ internal sealed class Stabilization
     private static SimDuration Longest(RunSpec spec)
     {
         long Max(Func<ProcessingSpec, Quantiles> cost) => spec.AllProcessing.Max(work => cost(work).Tail[^1]);
-        Int128 signatures = (Int128)4 * Max(work => work.CheckSignature);
-        Int128 queue = spec.Nodes.Count
-            * (signatures + long.Max(Max(work => work.VerifyVote), Max(work => work.VerifyTimeout))) + signatures
-            + Max(work => work.ValidateProposal) + Max(work => work.BuildProposal)
-            + 2 * (Int128)Max(work => work.Persist);
-        Int128 delay = Links.WithoutNodes(spec.Network).LongestDelivery(spec.Nodes.Count) + queue;
+        const int MaxSignaturesPerMessage = 4;
+        Int128 signatures = (Int128)MaxSignaturesPerMessage * Max(work => work.CheckSignature);
+        Int128 voteOrTimeout = signatures + long.Max(Max(work => work.VerifyVote), Max(work => work.VerifyTimeout));
+        Int128 proposal = signatures + Max(work => work.ValidateProposal) + Max(work => work.BuildProposal);
+        Int128 processing = spec.Nodes.Count * voteOrTimeout + proposal + 2 * (Int128)Max(work => work.Persist);
+        Int128 delay = Links.WithoutNodes(spec.Network).LongestDelivery(spec.Nodes.Count) + processing;
         return new SimDuration((long)Int128.Min(delay, long.MaxValue / 16));
     }
 }

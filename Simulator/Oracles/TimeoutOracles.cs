@@ -114,8 +114,9 @@ internal sealed class TimeoutsFollowFailures : Oracle
             ConsensusRules rules = CheckedNodes.ParametersOf(entry.Node).Rules ?? ConsensusRules.FlowGo;
             ruled[node] = rules.Timeouts is { } rule
                 ? new UserTimeouts(rule, CheckedNodes.NameOf(entry.Node), entry.At) : null;
-            isUnknown[node] = (rules.Timeouts is not null && !CheckedNodes.IsPunctual(entry.Node))
-                || (rules.Activation?.Before ?? rules).Timeouts != rules.Timeouts;
+            bool hasUnreliableClock = rules.Timeouts is not null && !CheckedNodes.IsPunctual(entry.Node);
+            bool ruleChanges = (rules.Activation?.Before ?? rules).Timeouts != rules.Timeouts;
+            isUnknown[node] = hasUnreliableClock || ruleChanges;
             return;
         }
 
@@ -128,6 +129,8 @@ internal sealed class TimeoutsFollowFailures : Oracle
         }
 
         PacemakerConfig limits = parameters[node].Pacemaker;
+
+        // Timeouts are truncated to whole milliseconds, so one may be just below the minimum.
         if (entered.Timeout > limits.MaxTimeout
             || entered.Timeout + SimDuration.FromMilliseconds(1) <= limits.MinTimeout)
             throw Broken(entry, entered.View, $"sets a timeout of {entered.Timeout.Nanoseconds} ns",

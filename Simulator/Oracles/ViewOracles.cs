@@ -67,12 +67,18 @@ internal sealed class ViewsHaveEvidence(CheckedNodes cast, KnownBlocks blocks) :
     private void Judge(
         in TraceEvent entry, string what, View view, QuorumCertificate qc, TimeoutCertificate? tc)
     {
-        string? lack = view.Follows(qc.View) ? tc is null ? null : "includes a TC although its QC suffices"
-            : tc is null ? "has neither the QC nor the TC of the previous view"
-            : !view.Follows(tc.View) ? $"includes the TC of view {tc.View}"
-            : qc.View >= view ? "includes a QC that is not older than its view"
-            : qc.View < tc.NewestQc.View ? $"includes a TC whose newest QC is for view {tc.NewestQc.View}" : null;
-        if (lack is not null) throw Broken(entry, view, $"{what} with the QC of view {qc.View}", $"it {lack}");
+        if (FaultOf(view, qc, tc) is { } fault)
+            throw Broken(entry, view, $"{what} with the QC of view {qc.View}", $"it {fault}");
+    }
+
+    /// <summary>Why a message's certificates do not justify its view, as a phrase after "it"; null if they do.</summary>
+    private static string? FaultOf(View view, QuorumCertificate qc, TimeoutCertificate? tc)
+    {
+        if (view.Follows(qc.View)) return tc is null ? null : "includes a TC although its QC suffices";
+        if (tc is null) return "has neither the QC nor the TC of the previous view";
+        if (!view.Follows(tc.View)) return $"includes the TC of view {tc.View}";
+        if (qc.View >= view) return "includes a QC that is not older than its view";
+        return qc.View < tc.NewestQc.View ? $"includes a TC whose newest QC is for view {tc.NewestQc.View}" : null;
     }
 }
 
@@ -118,8 +124,10 @@ internal sealed class ViewsAdvance(CheckedNodes cast, Stabilization stabilizatio
 internal sealed class OncePerView : Oracle
 {
     private const int FewEnoughToKeep = 64;
+    private const int QcKind = 0, PartialTcKind = 1, TcKind = 2, Kinds = 3;
 
-    private readonly HashSet<View>[][] assembled = new HashSet<View>[3][];
+    /// <summary>The views of the certificates built so far, by kind and node.</summary>
+    private readonly HashSet<View>[][] assembled = new HashSet<View>[Kinds][];
     private View finalized;
 
     public OncePerView(CheckedNodes checkedNodes)
@@ -146,13 +154,13 @@ internal sealed class OncePerView : Oracle
         switch (entry.Notice)
         {
             case Notice.QcAssembled { Qc: var qc }:
-                Once(entry, 0, qc.View, "a QC");
+                Once(entry, QcKind, qc.View, "a QC");
                 break;
             case Notice.PartialTcAssembled partial:
-                Once(entry, 1, partial.View, "a partial TC");
+                Once(entry, PartialTcKind, partial.View, "a partial TC");
                 break;
             case Notice.TcAssembled { Tc: var tc }:
-                Once(entry, 2, tc.View, "a TC");
+                Once(entry, TcKind, tc.View, "a TC");
                 break;
             case Notice.Started:
                 foreach (HashSet<View>[] kind in assembled) kind[entry.Node.Index].Clear();

@@ -28,7 +28,7 @@ internal sealed record KeyValueSnapshot(
     /// <summary>Scheduled changes of the consensus parameters; null until one is accepted.</summary>
     public ParameterChange? Parameters { get; init; }
 
-    /// <summary>A hash of the content, modelling flow-go's hash over version and fields.</summary>
+    /// <summary>A hash of the content, modelling flow-go's hash over version and fields. Its first word is an arbitrary tag of the type.</summary>
     public override ulong Id
     {
         get
@@ -62,7 +62,7 @@ internal sealed record KeyValueSnapshot(
             throw new ArgumentOutOfRangeException(nameof(version), version, "no such version to start with");
         if (extensionViewCount < ShortestExtension(safetyThreshold))
             throw new ArgumentOutOfRangeException(nameof(extensionViewCount), extensionViewCount, "too few views");
-        return new KeyValueSnapshot(version, null, epochs, extensionViewCount, safetyThreshold);
+        return new KeyValueSnapshot(version, Upgrade: null, epochs, extensionViewCount, safetyThreshold);
     }
 
     /// <summary>The fewest views by which an epoch may be extended.</summary>
@@ -160,10 +160,12 @@ internal sealed record ParameterChange(int Number, View ActivationView, Paramete
     public int? In(View view) => view >= ActivationView ? Number : Before?.In(view);
 
     /// <summary>Adds a change; of two with the same activation view, the one added last wins.</summary>
-    internal ParameterChange With(int number, View from) =>
-        from > ActivationView ? new ParameterChange(number, from, this)
-        : from == ActivationView ? this with { Number = number }
-        : this with { Before = Before?.With(number, from) ?? new ParameterChange(number, from) };
+    internal ParameterChange With(int number, View from)
+    {
+        if (from > ActivationView) return new ParameterChange(number, from, this);
+        if (from == ActivationView) return this with { Number = number };
+        return this with { Before = Before?.With(number, from) ?? new ParameterChange(number, from) };
+    }
 
     /// <summary>Mixes the schedule into a hash.</summary>
     internal ulong Into(ulong key)
@@ -206,7 +208,7 @@ internal readonly record struct VersionSupport(ulong Oldest, ulong NewestRead, u
 {
     /// <summary>The versions that flow-go supports: it upgrades version 2 to 3, but cannot read 3 (kvstore/encoding.go,
     /// kvstore/models.go).</summary>
-    public static readonly VersionSupport FlowGo = new(0, 2, 3);
+    public static readonly VersionSupport FlowGo = new(Oldest: 0, NewestRead: 2, NewestMade: 3);
 
     public bool Reads(ulong version) => version >= Oldest && version <= NewestRead;
 }

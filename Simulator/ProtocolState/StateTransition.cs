@@ -24,17 +24,17 @@ internal static class StateTransition
         KeyValueSnapshot replica = parent.Replicate(parent.VersionAt(view), support);
 
         List<EventOutcome> outcomes = [];
-        (Readiness? readiness, VersionUpgrade? upgrade) = Readiness.Evolve(parent, view, signal,
-            VersionUpgradeMachine.Evolve<ServiceEvent.ProtocolStateVersionUpgrade>(
-                new ComponentVersion(parent.Version, parent.Upgrade), parent.FinalizationSafetyThreshold, view, events,
-                outcomes));
+        ulong threshold = parent.FinalizationSafetyThreshold;
+        VersionUpgrade? requested = VersionUpgradeMachine.Evolve<ServiceEvent.ProtocolStateVersionUpgrade>(
+            new ComponentVersion(parent.Version, parent.Upgrade), threshold, view, events, outcomes);
+        (Readiness? readiness, VersionUpgrade? upgrade) = Readiness.Evolve(parent, view, signal, requested);
+        VersionUpgrade? executionUpgrade = VersionUpgradeMachine.Evolve<ServiceEvent.ExecutionVersionUpgrade>(
+            parent.Execution, threshold, view, events, outcomes);
         KeyValueSnapshot next = replica with
         {
             Upgrade = upgrade,
             Readiness = readiness,
-            Execution = new ComponentVersion(parent.Execution.At(view),
-                VersionUpgradeMachine.Evolve<ServiceEvent.ExecutionVersionUpgrade>(
-                    parent.Execution, parent.FinalizationSafetyThreshold, view, events, outcomes)),
+            Execution = new ComponentVersion(parent.Execution.At(view), executionUpgrade),
             Epochs = HappyPathOrFallback.Evolve(parent, view, events, outcomes),
             EpochExtensionViewCount = SetValueMachine.Evolve(parent, events, outcomes),
             Parameters = ParameterMachine.Evolve(parent, view, events, outcomes),

@@ -4,7 +4,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim;
 
-/// <summary>Carries out a run's live changes, and reports those that a node misses, refuses or loses.</summary>
+/// <summary>Carries out a run's live changes, the settings that operators send to running nodes with flow-go's admin command set-config. Reports those that a node misses, refuses or loses.</summary>
 /// <remarks>Only the effects of a change enter the digest. So one that alters nothing leaves the run as it is.
 /// </remarks>
 internal sealed class AdminCommands(RunSpec spec, ProcessTable processTable, RunObservers observers)
@@ -29,7 +29,7 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable processTable, Run
             foreach ((int node, SimTime at) in Turns(spec.LiveChanges[change]))
             {
                 if (at == SimTime.Zero) Send(at, node, change);
-                else scheduler.Push(at, EventClass.Order, node, -1, new NodeCommand.SetConfig(change));
+                else scheduler.Push(at, EventClass.Order, node, from: -1, new NodeCommand.SetConfig(change));
             }
         }
     }
@@ -51,7 +51,7 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable processTable, Run
         settings.On(node, new Notice.Stopped(), now);
     }
 
-    /// <summary>Reports the values that a restarted node had, and that its flags do not give it.</summary>
+    /// <summary>Reports the changes that a restart has undone: those whose value the node's flags do not give it.</summary>
     public void Started(SimTime now, int node, int image)
     {
         settings.On(node, new Notice.Runs(image, default), now);
@@ -80,7 +80,7 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable processTable, Run
         return wanted.MinLag > wanted.MaxLag ? ConfigOutcome.Refused : ConfigOutcome.Applied;
     }
 
-    /// <summary>A joining node takes no admin commands while it waits for its snapshot.</summary>
+    /// <summary>Whether a node takes admin commands: it is up and, if it is joining, has its snapshot.</summary>
     private bool IsReachable(SimTime now, int node) => now == SimTime.Zero
         ? !ProcessScheduler.IsHeldDown(node, now, spec.NodeFaults)
         : processTable.IsUp(node) && processTable.ChainOf(node) is not null;

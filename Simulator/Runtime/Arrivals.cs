@@ -4,7 +4,7 @@ using FlowSim.Specs;
 
 namespace FlowSim;
 
-/// <summary>The workload generator: schedules client calls one at a time.</summary>
+/// <summary>The workload generator: schedules client calls one at a time, and the transactions that governance sends from the service account.</summary>
 /// <remarks>A call's time, node and content are drawn by its number, so two parameter sets get the same
 /// workload. Each period of the load numbers its own calls, so a step's rate changes no call outside it.</remarks>
 internal sealed class Arrivals
@@ -14,6 +14,9 @@ internal sealed class Arrivals
     /// <summary>Size and computation limit of a service-account transaction: the client defaults.</summary>
     private const long GovernanceBytes = 1_000;
     private const long GovernanceGas = 1_000;
+
+    // Tags that keep the random draws for one client call apart.
+    private const ulong GapDraw = 0, IdDraw = 1, ScriptDraw = 2, BytesDraw = 3, GasDraw = 4, NodeDraw = 5;
 
     private const long NanosecondsPerThousandSeconds = 1_000 * SimDuration.NanosecondsPerSecond;
 
@@ -99,7 +102,7 @@ internal sealed class Arrivals
     private SimDuration GapBefore(ulong number)
     {
         if (workload.Shape == ArrivalShape.Bursts && number % (ulong)workload.BurstSize != 0) return SimDuration.Zero;
-        long drawn = gap!.Value(draws.Draw(number, 0));
+        long drawn = gap!.Value(draws.Draw(number, GapDraw));
         // After a whole gap, each period of evenly spaced calls would have one too few.
         bool followsChange = number == 0 && at != workload.From;
         return new SimDuration(followsChange && workload.Shape == ArrivalShape.Constant ? drawn / 2 : drawn);
@@ -115,10 +118,11 @@ internal sealed class Arrivals
             return;
         }
 
-        var call = new ClientCall(draws.Draw(number, 1),
-            KeyedRandom.Below(draws.Draw(number, 2), Million) < workload.ScriptsPerMillion,
-            workload.Bytes.Value(draws.Draw(number, 3)), workload.Gas.Value(draws.Draw(number, 4)));
-        int node = nodes[KeyedRandom.Below(draws.Draw(number, 5), nodes.Length)];
+        ulong id = draws.Draw(number, IdDraw);
+        bool isScript = KeyedRandom.Below(draws.Draw(number, ScriptDraw), Million) < workload.ScriptsPerMillion;
+        long bytes = workload.Bytes.Value(draws.Draw(number, BytesDraw));
+        var call = new ClientCall(id, isScript, bytes, workload.Gas.Value(draws.Draw(number, GasDraw)));
+        int node = nodes[KeyedRandom.Below(draws.Draw(number, NodeDraw), nodes.Length)];
         newest = call;
         scheduler.Push(at, EventClass.Call, node, node, call);
     }
@@ -170,7 +174,8 @@ internal sealed class Arrivals
         foreach (GovernanceAct act in acts)
         {
             ulong number = submitted++;
-            var call = new ClientCall(transactions.Draw(number, 0), false, GovernanceBytes, GovernanceGas, act.Call);
+            ulong id = transactions.Draw(number, 0);
+            var call = new ClientCall(id, IsScript: false, GovernanceBytes, GovernanceGas, act.Call);
             int node = nodes[KeyedRandom.Below(transactions.Draw(number, 1), nodes.Length)];
             scheduler.Push(act.At, EventClass.Call, node, node, call);
         }

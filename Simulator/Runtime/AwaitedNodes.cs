@@ -9,8 +9,8 @@ namespace FlowSim;
 /// <param name="Start">When its next process is due to start; if it is loading, when that process started.</param>
 internal sealed record AwaitedNode(int Node, SimTime Since, StopCause Cause, SimTime Start);
 
-/// <summary>Finds the nodes that a run ends too early for. It changes nothing in the run.</summary>
-/// <remarks>It leaves out the nodes that a fault holds, since the run's inputs say when they return. It also leaves out
+/// <summary>Finds the nodes that would have worked again if the run had lasted longer. It changes nothing in the run.</summary>
+/// <remarks>It leaves out the nodes that a fault keeps down, since the run's inputs say when they return. It also leaves out
 /// those that exited on an error, since a restart need not help them.</remarks>
 internal sealed class AwaitedNodes(RunSpec spec, ProcessTable processTable, Operations? operations, StartUps? startUps)
 {
@@ -32,6 +32,7 @@ internal sealed class AwaitedNodes(RunSpec spec, ProcessTable processTable, Oper
            select new AwaitedNode(node, stops[node].At, stops[node].Cause, start.Value),
     ];
 
+    /// <summary>When an execution node that is still loading its state restarted; null for any other node.</summary>
     private SimTime? LoadsSince(int node) =>
         starts[node] > SimTime.Zero && processTable.CoreOf(node).Executor is { Executed: null } ? starts[node] : null;
 

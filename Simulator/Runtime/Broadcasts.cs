@@ -11,6 +11,8 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
     private readonly int words = (nodes + 63) / 64;
     private readonly int[] places = new int[nodes];
     private Broadcast[] log = new Broadcast[256];
+
+    /// <summary>For each entry of the log, one bit per node.</summary>
     private ulong[] open = new ulong[256 * ((nodes + 63) / 64)];
     private int[]? audience;
     private int count;
@@ -60,6 +62,8 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
     public Copy CopyFor(in Broadcast broadcast, int node)
     {
         int turn = TurnOf(broadcast, node);
+
+        // The sender has a turn in the audience, but sends no copy to itself.
         int number = turn < TurnOf(broadcast, broadcast.From) ? turn + 1 : turn;
         SimTime arrival = broadcast.Routes is { } routes
             ? new Published(routes, broadcast.Begin).Arrival(broadcast.Sending, node)
@@ -106,6 +110,7 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
         return came;
     }
 
+    /// <summary>A node's position, from 0, in the order in which the broadcast goes round its audience.</summary>
     private int TurnOf(in Broadcast broadcast, int node)
     {
         int turn = places[node] - broadcast.First;

@@ -67,7 +67,7 @@ internal sealed class CoreFactory
     /// <summary>The source of each process's live values; null in a run without live changes.</summary>
     public AdminCommands? Admin { get; set; }
 
-    /// <summary>Each node's <see cref="EngineStart.NetworkHead"/>.</summary>
+    /// <summary>The network's finalized height when each node's process started; null unless a bug depends on it.</summary>
     private Height?[] NetworkHeads => field ??= new Height?[spec.Nodes.Count];
 
     /// <summary>Records that a node's next process starts during the run.</summary>
@@ -90,8 +90,10 @@ internal sealed class CoreFactory
         NodeDisk[] disks = [.. Enumerable.Range(0, spec.Nodes.Count).Select(processTable.Flush)];
         int highest = 0;
         for (int node = 0; node < disks.Length; node++)
-            if (disks[node].Written is not null && !(disks[node].Chain!.Height <= disks[highest].Chain?.Height))
-                highest = node;
+        {
+            if (disks[node].Written is null) continue;
+            if (disks[highest].Chain is not { } best || disks[node].Chain!.Height > best.Height) highest = node;
+        }
 
         Ledger chain = disks[highest].Chain!;
         Disk written = disks[highest].Written!;
@@ -129,11 +131,13 @@ internal sealed class CoreFactory
         disk.Schema = 0;
     }
 
-    /// <summary>The root that a node's next process bootstraps from; null if it resumes from disk.</summary>
-    public Block? RootOf(int node, DiskLoss lost) =>
-        spork is { } born && (born.IsDue(node) || (lost == DiskLoss.Everything && joining?.IsLater(node) != true))
-            ? born.Snapshot.Head
-            : null;
+    /// <summary>The spork's root, if a node's next process bootstraps from it; otherwise null.</summary>
+    public Block? RootOf(int node, DiskLoss lost)
+    {
+        if (spork is null) return null;
+        bool needsRoot = spork.IsDue(node) || (lost == DiskLoss.Everything && joining?.IsLater(node) != true);
+        return needsRoot ? spork.Snapshot.Head : null;
+    }
 
     /// <summary>Builds a starting node's core; a joining node first requests a snapshot.</summary>
     /// <param name="node">Index into the population.</param>
@@ -176,7 +180,7 @@ internal sealed class CoreFactory
     private ICore Made(int node, Disk disk, Ledger ledger, bool isRestart, Snapshot? snapshot, DiskLoss lost)
     {
         KnownEpochs epochs = engines?.Known(disk) ?? planned;
-        SyncStart? sync = spec.Sync is null ? null : Sync(spec.Sync, node, ledger, epochs, !isRestart);
+        SyncStart? sync = spec.Sync is null ? null : Sync(spec.Sync, node, ledger, epochs, isFirst: !isRestart);
         var start = new EngineStart(identities[node], root, disk, isRestart, ledger, engines?.Roster!,
             new KeyedRandom(spec.Seed), snapshot, Installations?.ImageOf(node))
         {
@@ -198,20 +202,23 @@ internal sealed class CoreFactory
         Parameters parameters = spec.ParametersOf(Installations?.Running(node) ?? 0);
         ConsensusRules rules = parameters.Rules ?? ConsensusRules.FlowGo;
         string name = spec.Nodes[node].Name;
-        return spec.Nodes[identity.Index].IsParticipant
-            ? factory.Disguised(node, hooks.Participant(new ReplicaStart(identity, disk, epochs,
-                parameters, SafetyConstants.FlowGo, sync, engine,
-                engine as IPayloads, engine as IEjectionStatus, engine as IBeaconKeys,
-                spec.AgreedParameters.Count > 0 ? engine as IAgreedParameters : null)
-            {
-                SetsTimestamps = spec.HasTimestamps,
-                DefersValidation = spec.AllProcessing.Any(costs => costs.ValidationTakesTime),
-                Name = name,
-                Live = Admin?.ConfigOf(node),
-                RunChoosesLeaders = spec.ChoosesLeaders,
-            }))
-            : new Follower(disk, epochs, sync, engine, rules,
-                spec.ChoosesLeaders ? new LeaderChoice(rules, epochs, name) : null);
+        if (!spec.Nodes[identity.Index].IsParticipant)
+        {
+            LeaderChoice? leaders = spec.ChoosesLeaders ? new LeaderChoice(rules, epochs, name) : null;
+            return new Follower(disk, epochs, sync, engine, rules, leaders);
+        }
+
+        IAgreedParameters? agreed = spec.AgreedParameters.Count > 0 ? engine as IAgreedParameters : null;
+        var start = new ReplicaStart(identity, disk, epochs, parameters, SafetyConstants.FlowGo, sync, engine,
+            engine as IPayloads, engine as IEjectionStatus, engine as IBeaconKeys, agreed)
+        {
+            SetsTimestamps = spec.HasTimestamps,
+            DefersValidation = spec.AllProcessing.Any(costs => costs.ValidationTakesTime),
+            Name = name,
+            Live = Admin?.ConfigOf(node),
+            RunChoosesLeaders = spec.ChoosesLeaders,
+        };
+        return factory.Disguised(node, hooks.Participant(start));
     }
 
     private SyncStart Sync(SyncConfig config, int node, Ledger ledger, KnownEpochs epochs, bool isFirst) => new(config,
@@ -228,7 +235,7 @@ internal sealed class CoreFactory
     {
         int readers = 0;
         for (int node = 0; node < spec.Nodes.Count; node++)
-            readers += joining?.IsLater(node) == true || ProcessScheduler.IsGone(node, SimTime.Zero, spec) ? 0 : 1;
+            if (joining?.IsLater(node) != true && !ProcessScheduler.IsGone(node, SimTime.Zero, spec)) readers++;
         foreach (NodeFault fault in spec.NodeFaults)
         {
             if (fault.Effect.Loses == DiskLoss.Everything && fault.During.Until != SimTime.Never)
@@ -249,9 +256,11 @@ internal sealed class SyncPeers(KeyedRandom random, ulong[] keys)
     public Peers Get(int node, NodeId identity, Ledger ledger, KnownEpochs epochs) =>
         new(draws.About(keys[node]), () => TableOf(Current(ledger, epochs)), identity);
 
-    private static Committee Current(Ledger ledger, KnownEpochs epochs) =>
-        ((ledger.At(ledger.Height) is { Block.View: var view } ? epochs.Find(view) : null)
-            ?? epochs.All[0]).Committee;
+    private static Committee Current(Ledger ledger, KnownEpochs epochs)
+    {
+        CommittedEpoch? epoch = ledger.At(ledger.Height) is { Block.View: var view } ? epochs.Find(view) : null;
+        return (epoch ?? epochs.All[0]).Committee;
+    }
 
     private PeerTable TableOf(Committee committee)
     {

@@ -76,12 +76,15 @@ internal sealed class DeferredDelivery(Mailboxes mailboxes, RedundantReceipts? r
     /// <summary>After a node's event, decides which of its messages may be deferred until its next event.</summary>
     /// <remarks>Nothing is deferred for a paused node: it gets its messages when it resumes, which takes queue
     /// events.</remarks>
-    public void Update(int node, SimTime now) => mailboxes.Limit(node,
-        processTable.StandsUntil(node) > now ? default
-        : processTable.IsUp(node) ? processTable.CoreOf(node).SilentBelow
-        : new Height(ulong.MaxValue));
+    public void Update(int node, SimTime now)
+    {
+        Height limit = default;
+        if (processTable.StandsUntil(node) <= now)
+            limit = processTable.IsUp(node) ? processTable.CoreOf(node).SilentBelow : new Height(ulong.MaxValue);
+        mailboxes.Limit(node, limit);
+    }
 
-    private Event ReachedAt(int node) => new(reached.At, reached.Order, node, 0, null);
+    private Event ReachedAt(int node) => new(reached.At, reached.Order, node, from: 0, payload: null);
 
     /// <summary>Delivers the deferred messages that have reached a node.</summary>
     public void Deliver(int node)

@@ -12,11 +12,11 @@ internal static class DkgPeriods
     /// that begin by the given time.</summary>
     /// <remarks>One restart can lose a key share or make the DKG fail: consensus nodes take part in it, and access and
     /// collection nodes carry their transactions.</remarks>
-    public static IEnumerable<Window> Pauses(RunSpec spec, Role role, SimTime by) =>
-        spec is { Upgrade.Operators.QuietDkg: true, Protocol: not null }
-        && role is Role.Consensus or Role.Collection or Role.Access
-            ? Plan(spec, by)
-            : [];
+    public static IEnumerable<Window> Pauses(RunSpec spec, Role role, SimTime by)
+    {
+        bool operatorsAvoidDkg = spec is { Upgrade.Operators.QuietDkg: true, Protocol: not null };
+        return operatorsAvoidDkg && role is Role.Consensus or Role.Collection or Role.Access ? Plan(spec, by) : [];
+    }
 
     /// <summary>The planned DKG periods, padded by half a phase on each side: views deviate from their schedule, and
     /// the result is submitted after the third phase.</summary>
@@ -31,7 +31,8 @@ internal static class DkgPeriods
             EpochTiming timing = spec.Epochs[epoch];
             SimTime end = SimTime.FromSeconds(timing.TargetEnd);
             Window dkg = Around(spec.Protocol!, epoch, timing, end, reached);
-            if ((epoch > 0 || !spec.Protocol!.BeginsCommitted) && dkg.From < cut)
+            bool endedBeforeRun = epoch == 0 && spec.Protocol!.BeginsCommitted;
+            if (!endedBeforeRun && dkg.From < cut)
                 yield return new Window(dkg.From, SimTime.Min(dkg.Until, cut));
             reached = SimTime.Max(reached, end);
         }
@@ -51,7 +52,8 @@ internal static class DkgPeriods
         SimDuration length = SimDuration.FromSeconds((long)timing.TargetDurationSeconds);
         (long staking, long phase) = ((long)protocol.StakingViewsOf(epoch), (long)protocol.DkgPhaseViews);
         SimTime begin = end - length;
-        return new Window(SimTime.Max(earliest, begin + length.Times(staking - phase / 2, (long)timing.Views)),
-            SimTime.Min(end, begin + length.Times(staking + 7 * phase / 2, (long)timing.Views)));
+        SimTime from = begin + length.Times(staking - phase / 2, (long)timing.Views);
+        SimTime threeAndAHalfPhases = begin + length.Times(staking + 7 * phase / 2, (long)timing.Views);
+        return new Window(SimTime.Max(earliest, from), SimTime.Min(end, threeAndAHalfPhases));
     }
 }

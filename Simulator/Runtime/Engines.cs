@@ -75,7 +75,7 @@ internal sealed class Engines
     /// <param name="node">Index into the population.</param>
     /// <param name="start">Its initial state.</param>
     /// <param name="hooks">Replacement engines, for tests.</param>
-    /// <param name="epochs">The node's known epochs; its state keeper updates them.</param>
+    /// <param name="epochs">The node's known epochs; its protocol state engine updates them.</param>
     public IEngine? Make(int node, EngineStart start, TestHooks hooks, KnownEpochs epochs)
     {
         if (run.Protocol is not { } protocol) return RoleEngine(node, start, hooks.Engine);
@@ -83,12 +83,13 @@ internal sealed class Engines
         start = start with { Beacons = BeaconsOf(start, disk) };
         if (EnforcesRanges(node)) start = start with { Ranges = new(start.Image!, rootRange!.Value, start.Beacons) };
         IEngine role = RoleEngine(node, start with { Disk = start.Disk with { Engine = disk?.Role } }, hooks.Engine)!;
-        var stateEngine = new ProtocolStateEngine(start, role, Parts(node, start, disk),
-            new ProtocolStateSpec(start.Image?.Protocol ?? protocol.Support, protocol.Ejection,
-                run.Upgrade?.Strategy.Knowledge ?? BeaconKnowledge.Snapshot, run.AgreedParameters)
-            {
-                Execution = run.Nodes[node].Role is Role.Execution or Role.Verification ? start.Image?.Execution : null,
-            }, epochs, shared!);
+        bool executesChunks = run.Nodes[node].Role is Role.Execution or Role.Verification;
+        var stateSpec = new ProtocolStateSpec(start.Image?.Protocol ?? protocol.Support, protocol.Ejection,
+            run.Upgrade?.Strategy.Knowledge ?? BeaconKnowledge.Snapshot, run.AgreedParameters)
+        {
+            Execution = executesChunks ? start.Image?.Execution : null,
+        };
+        var stateEngine = new ProtocolStateEngine(start, role, Parts(node, start, disk), stateSpec, epochs, shared!);
         return hooks.ProtocolState?.Invoke(start, stateEngine) ?? stateEngine;
     }
 
@@ -103,7 +104,7 @@ internal sealed class Engines
         plan.Begin(plan.EpochOf(root), root.State);
         if (rootRange is null) return;
 
-        // The root has no beacon, but like every snapshot it names the range that is in force.
+        // The root has no beacon, but like every snapshot it names the range that is in force. The contract's first boundary is a placeholder.
         Seal last = ((Payload.Main)root.Payload!).LastSeal;
         rootRange = ((SystemContracts)last.Result.Contracts!).Versions.Boundaries.Skip(1)
             .LastOrDefault(boundary => boundary.Height <= last.Height.Next, rootRange.Value);
@@ -161,13 +162,16 @@ internal sealed class Engines
 
     /// <summary>A node's random beacon keys at start. A root epoch's keys come with the bootstrap files and replace
     /// earlier ones.</summary>
-    private static BeaconKeys KeysOf(EngineStart start, ProtocolStateDisk? disk) =>
-        start.Snapshot is { Head: var head } && head.IsSporkRoot()
-            ? BeaconKeys.AtRoot(start.Self, (KeyValueSnapshot)ProtocolStateEngine.StateOf(head))
-            : disk?.Parts[0] as BeaconKeys
-            ?? (start.Snapshot is null && start.Disk.Finalized.Id == start.Root.Id && !start.IsRestart
-                ? BeaconKeys.AtRoot(start.Self, (KeyValueSnapshot)ProtocolStateEngine.StateOf(start.Root))
-                : BeaconKeys.None);
+    private static BeaconKeys KeysOf(EngineStart start, ProtocolStateDisk? disk)
+    {
+        if (start.Snapshot is { Head: var head } && head.IsSporkRoot()) return KeysAt(head);
+        if (disk?.Parts[0] is BeaconKeys persisted) return persisted; // The first part is the DKG's.
+        bool startsAtFirstRoot = start.Snapshot is null && start.Disk.Finalized.Id == start.Root.Id && !start.IsRestart;
+        return startsAtFirstRoot ? KeysAt(start.Root) : BeaconKeys.None;
+
+        BeaconKeys KeysAt(Block root) =>
+            BeaconKeys.AtRoot(start.Self, (KeyValueSnapshot)ProtocolStateEngine.StateOf(root));
+    }
 
     /// <summary>A node's view of the finalized collections, from its bootstrap height.</summary>
     private CollectionLedger LedgerOf(int node, EngineStart start)
@@ -196,6 +200,7 @@ internal sealed class Engines
     private bool EnforcesRanges(int node) =>
         rootRange is not null && run.Nodes[node].Role is Role.Execution or Role.Verification;
 
+    /// <summary>A process's stop control at version boundaries; null without an image, or if version ranges replace it.</summary>
     private StopControl? StopOf(int node, Image? image) => image is null || EnforcesRanges(node)
         ? null
         : Operations!.Adjusted(node, run.Upgrade!.Strategy.StopOf(run.Nodes[node].Role, image, ranks[node]));
@@ -240,7 +245,7 @@ internal static class Genesis
             first.FirstView, first.FinalView, first.TargetDurationSeconds, first.TargetEndTimeSeconds,
             protocol.StakingViewsOf(0));
         ServiceEvent.EpochCommit keys = EpochPlanner.RootCommit(setup);
-        var epochs = new EpochState(null, EpochEntry.Of(setup, keys), null, protocol.BeginsInFallback);
+        var epochs = new EpochState(Previous: null, EpochEntry.Of(setup, keys), Next: null, protocol.BeginsInFallback);
         var contracts = SystemContracts.Root(planner, setup);
         if (protocol.BeginsCommitted && planner.After(setup, []) is { } next)
         {

@@ -1,9 +1,10 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using FlowSim.HotStuff;
 
 namespace FlowSim;
 
-/// <content>Executes the effects (sends, timers, jobs, exits) that the nodes' state machines emit.</content>
+/// <content>Executes the effects (sends, timers, jobs, exits) that the nodes' state machines emit. EventLoop.cs has the fields and the loop. A node's clock is ahead of true time by its clock offset.</content>
 internal sealed partial class EventLoop
 {
     private void CarryOut(in Event due, SimDuration offset)
@@ -46,26 +47,19 @@ internal sealed partial class EventLoop
     }
 
     /// <summary>Executes one effect of a node's state machine.</summary>
-    /// <param name="node">The emitting node.</param>
     /// <param name="effect">The effect, in the node's local time.</param>
-    /// <param name="offset">How far its clock is ahead.</param>
     private void CarryOut(int node, in Effect effect, SimDuration offset)
     {
         if (effect.Kind == EffectKind.Report)
         {
-            observers.Report(new TraceEvent(now, new NodeId(node), (Notice)effect.Payload!));
-            if (((effect.Payload as Notice.OfCluster)?.Inner ?? effect.Payload) is Notice.EnteredView entered
-                && persistsViews) work.PersistView(now, node, entered.View);
-            if (effect.Payload is not Notice.Bootstrapped) return;
-            processTable.Bootstrapped(node);
-            processes.Bootstrapped(now, node);
-            UpdatePresence(node);
+            Report(node, (Notice)effect.Payload!);
             return;
         }
 
-        observers.DigestListener?.Invoke(new DigestEntry(now, node, -1, effect), observers.Digest);
-        observers.Digest.Add(((ulong)effect.Kind << 56) | (uint)node, (ulong)effect.To.Index,
-            unchecked((ulong)effect.At.Nanoseconds), effect.Payload is Message message ? message.Key : 0);
+        observers.DigestListener?.Invoke(new DigestEntry(now, node, From: -1, effect), observers.Digest);
+        ulong kindAndNode = ((ulong)effect.Kind << 56) | (uint)node;
+        ulong messageKey = effect.Payload is Message message ? message.Key : 0;
+        observers.Digest.Add(kindAndNode, (ulong)effect.To.Index, unchecked((ulong)effect.At.Nanoseconds), messageKey);
         switch (effect.Kind)
         {
             case EffectKind.Send or EffectKind.BroadcastToConsensus or EffectKind.BroadcastToAll:
@@ -87,7 +81,7 @@ internal sealed partial class EventLoop
             case EffectKind.Begin:
                 work.Begin(now, node, (Job)effect.Payload!, offset);
                 break;
-            case EffectKind.Exit:
+            case EffectKind.Exit: // The caller stops the process after all its effects.
                 break;
             case EffectKind.Check:
                 Check(node, effect.To, (Message)effect.Payload!);
@@ -98,6 +92,19 @@ internal sealed partial class EventLoop
             default:
                 throw new UnreachableException();
         }
+    }
+
+    /// <summary>Reports a notice. A view change also takes a disk write, and a bootstrap completes a node's start.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Report(int node, Notice notice)
+    {
+        observers.Report(new TraceEvent(now, new NodeId(node), notice));
+        Notice unwrapped = (notice as Notice.OfCluster)?.Inner ?? notice;
+        if (unwrapped is Notice.EnteredView entered && persistsViews) work.PersistView(now, node, entered.View);
+        if (notice is not Notice.Bootstrapped) return;
+        processTable.Bootstrapped(node);
+        processes.Bootstrapped(now, node);
+        UpdatePresence(node);
     }
 
     /// <summary>Schedules a proposal's validation. A known proposal, or one whose parent is missing, takes no

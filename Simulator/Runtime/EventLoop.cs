@@ -11,6 +11,7 @@ namespace FlowSim;
 
 /// <summary>The event loop: passes inputs to the nodes' state machines and executes their effects. It holds no protocol
 /// rule.</summary>
+/// <remarks>The constructor wires a run together. <see cref="Run"/> then takes one event at a time, and EventLoop.Effects.cs turns the resulting effects into future events. As shortcuts, <see cref="TimeoutInboxes"/> and <see cref="DeferredDelivery"/> keep most messages out of the queue, and deliver them before their receiver's next event.</remarks>
 internal sealed partial class EventLoop
 {
     private const int BatchSize = 1 << 12;
@@ -105,8 +106,8 @@ internal sealed partial class EventLoop
             while (RunBatch()) cancel.ThrowIfCancellationRequested();
             end = observers.HasReachedStopView ? now : observers.End;
             Event beyond = observers.HasReachedStopView
-                ? new Event(now, last.Order, last.Node, 0, null)
-                : new Event(end, EventClass.Call, 0, 0, 0, null);
+                ? new Event(now, last.Order, last.Node, from: 0, payload: null)
+                : new Event(end, EventClass.Call, sequence: 0, node: 0, from: 0, payload: null);
             inboxes?.Conclude(beyond);
             deferred?.Conclude(beyond);
             rollouts = processes.RolloutsAt(end);
@@ -184,8 +185,10 @@ internal sealed partial class EventLoop
         }
 
         if (due.Class == EventClass.Call) arrivals.Came((ClientCall)due.Payload!);
-        if (!processTable.IsUp(due.Node)
-            || (due.Class is not (EventClass.Arrival or EventClass.Call) && !processTable.IsCurrent(due)))
+
+        // Messages and calls come from outside. Every other event dies with the process that caused it.
+        bool isExternal = due.Class is EventClass.Arrival or EventClass.Call;
+        if (!processTable.IsUp(due.Node) || (!isExternal && !processTable.IsCurrent(due)))
         {
             ReportPassage(DeliveryStage.Dropped, due);
             if (due.Payload is ClientCall call)
@@ -244,8 +247,8 @@ internal sealed partial class EventLoop
         processing.Forget(node);
         work.Forget(node);
         processing.Runs(node, installations?.Running(node) ?? 0);
-        if (processTable.DiskOf(node).Reload is not StateReload.None and var reload)
-            processing.Ledgers.Stop(node, spec.CompressionOf(reload));
+        StateReload reload = processTable.DiskOf(node).Reload;
+        if (reload != StateReload.None) processing.Ledgers.Stop(node, spec.CompressionOf(reload));
     }
 
     private void OnArrival(in Event due)
@@ -275,6 +278,8 @@ internal sealed partial class EventLoop
             FilterResult.Caching => processing.Unchecked(now, due.Node, due.From, message, isAlone: true),
             _ => null,
         };
+
+        // Null means discarded or queued for a worker, and Never that the queue is full.
         if (checkedAt is not { } done) return;
         if (done == SimTime.Never)
             observers.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Dropped(message)));
@@ -351,6 +356,7 @@ internal sealed partial class EventLoop
         if (due.Payload is Message message) passages!(new DeliveryEvent(stage, now, due.From, due.Node, message, now));
     }
 
+    /// <summary>An event's tag in the digest. Its top bit tells it from the tags of effects and notices.</summary>
     internal static ulong PackEventKey(EventClass kind, int node, int from) =>
         (0x80UL << 56) | ((ulong)kind << 48) | ((ulong)(uint)(node & 0xFFFFFF) << 24) | (uint)(from & 0xFFFFFF);
 }

@@ -14,7 +14,7 @@ internal static class ProcessScheduler
         for (int node = 0; node < nodes; node++)
         {
             if (!IsHeldDown(node, SimTime.Zero, faults))
-                scheduler.Push(SimTime.Zero, EventClass.Order, node, -1, new NodeCommand.Start());
+                PushCommand(scheduler, SimTime.Zero, node, new NodeCommand.Start());
         }
 
         foreach (NodeFault fault in faults)
@@ -37,21 +37,25 @@ internal static class ProcessScheduler
 
     /// <summary>Whether a node is gone for good: a fault keeps it down until the run ends, and no disk copy or spork
     /// reads its disk.</summary>
-    public static bool IsGone(int node, SimTime at, RunSpec spec) => IsHeldDown(node, at, spec.NodeFaults)
-        && spec.NodeFaults.All(fault => !fault.Effect.IsDown || !fault.Nodes.Contains(node)
-            || fault.During.Until == SimTime.Never || fault.During.Until < at)
-        && spec.Upgrade is not { MaySpork: true }
-        && spec.Upgrade?.Acts.Any(act => act is OperatorAct.CopyDisk copy && copy.From == node) != true;
+    public static bool IsGone(int node, SimTime at, RunSpec spec)
+    {
+        if (!IsHeldDown(node, at, spec.NodeFaults) || spec.Upgrade is { MaySpork: true }) return false;
+        bool restartsLater = spec.NodeFaults.Any(fault => fault.Effect.IsDown && fault.Nodes.Contains(node)
+            && fault.During.Until >= at && fault.During.Until != SimTime.Never);
+        if (restartsLater) return false;
+        return spec.Upgrade?.Acts.Any(act => act is OperatorAct.CopyDisk copy && copy.From == node) != true;
+    }
 
     private static void Schedule(EventScheduler scheduler, int node, NodeFault fault)
     {
         Impairment effect = fault.Effect;
-        if (effect.IsFrozen)
-            scheduler.Push(fault.During.From, EventClass.Order, node, -1, new NodeCommand.Freeze(fault.During.Until));
+        (SimTime from, SimTime until) = fault.During;
+        if (effect.IsFrozen) PushCommand(scheduler, from, node, new NodeCommand.Freeze(until));
         if (!effect.IsDown) return;
-        if (fault.During.From > SimTime.Zero)
-            scheduler.Push(fault.During.From, EventClass.Order, node, -1, new NodeCommand.Stop(StopCause.Fault));
-        if (fault.During.Until != SimTime.Never)
-            scheduler.Push(fault.During.Until, EventClass.Order, node, -1, new NodeCommand.Start(effect.Loses));
+        if (from > SimTime.Zero) PushCommand(scheduler, from, node, new NodeCommand.Stop(StopCause.Fault));
+        if (until != SimTime.Never) PushCommand(scheduler, until, node, new NodeCommand.Start(effect.Loses));
     }
+
+    private static void PushCommand(EventScheduler scheduler, SimTime at, int node, NodeCommand command) =>
+        scheduler.Push(at, EventClass.Order, node, from: -1, command);
 }

@@ -80,7 +80,7 @@ internal sealed class ProcessTable
     public int ChunkFaultsOf(int node) =>
         CoreOf(node).Verifier?.Faults ?? (SavedBy(node) as VerificationDisk)?.Faults ?? 0;
 
-    /// <summary>Copies a running process's persisted state to its disk, which takes long in a stall.</summary>
+    /// <summary>Copies a running process's persisted state to its disk. This is slow during a stall, when nothing is pruned.</summary>
     public NodeDisk Flush(int node)
     {
         NodeDisk disk = disks[node];
@@ -131,7 +131,7 @@ internal sealed class ProcessTable
 
     public void Freeze(int node, SimTime until) => processes[node].StandsUntil = SimTime.Max(StandsUntil(node), until);
 
-    /// <summary>The role's state, unless a built-in engine answers for itself. A replaced one must save it.</summary>
+    /// <summary>The role state on a node's flushed disk; null if a built-in engine is running, which callers ask directly.</summary>
     private object? SavedBy(int node) => CoreOf(node).HasBuiltInEngine ? null : Flush(node).OfRole;
 
     private void Replace(int node, NodeDisk disk)

@@ -7,6 +7,7 @@ using FlowSim.Upgrades;
 namespace FlowSim;
 
 /// <summary>Applies faults and operator actions to nodes.</summary>
+/// <remarks>Each action is a <see cref="NodeCommand"/> in the event queue, which <see cref="CarryOut"/> executes when it is due. A start may first wait for the image's start-up time, and then for a schema migration.</remarks>
 internal sealed class Processes
 {
     private readonly RunSpec spec;
@@ -28,13 +29,8 @@ internal sealed class Processes
     /// <summary>The time of the order (fault or operator action) being executed.</summary>
     private SimTime clock;
 
-    /// <summary>Connects the nodes' processes to the event queue and the observers.</summary>
-    /// <param name="boot">Makes cores.</param>
-    /// <param name="processTable">The processes and disks.</param>
-    /// <param name="observers">Receives the notices.</param>
-    /// <param name="forget">Drops a process's pending work.</param>
-    /// <param name="arrivals">Sends governance's transactions.</param>
-    /// <param name="calls">Shows a watchdog when a user's procedure runs.</param>
+    /// <param name="calls">Tells a watchdog when a user's procedure is running.</param>
+    /// <param name="hasCaughtUp">A test's replacement for the operators' judgement; null for none.</param>
     public Processes(RunSpec spec, EventScheduler scheduler, CoreFactory boot, ProcessTable processTable,
         RunObservers observers, Action<int> forget,
         Arrivals arrivals, ProcedureCalls calls, Func<int, bool>? hasCaughtUp)
@@ -45,17 +41,15 @@ internal sealed class Processes
         if (spec.Upgrade is { } upgrade)
         {
             startUps = new StartUps(spec.Nodes, new KeyedRandom(spec.Seed));
-            SimTime end = spec.Stop.Time, latest = end == SimTime.Never ? end : end + Runbook.LongestExtension;
+            SimTime end = spec.Stop.Time;
+            SimTime latest = end == SimTime.Never ? end : end + Runbook.LongestExtension;
+            int requiredExecutors = spec.Pipeline?.Sealing.RequiredExecutors ?? 1;
             operations = new Operations(upgrade, spec.Nodes, installations!, processTable.ChainOf,
                 processTable.ChunkFaultsOf, CanStart, new KeyedRandom(spec.Seed), Take, Report, IsStartingUp,
                 upgrade.Runbook is null ? null : operators => RunbookOf(operators, arrivals.AnnounceAgain),
                 processTable.DatabaseOf, ToleratedRefusals,
-                new LastingFaults(spec.Nodes, spec.NodeFaults, spec.LinkFaults, latest,
-                    spec.Pipeline?.Sealing.RequiredExecutors ?? 1),
-                // Without a pipeline, an execution node only follows the chain.
-                node => processTable.CoreOf(node).Executor is { } engine
-                    ? engine.Executed : processTable.ChainOf(node)?.Height,
-                new ProcedureLinks(processTable.DatabaseOf, arrivals.Announce, calls, latest),
+                new LastingFaults(spec.Nodes, spec.NodeFaults, spec.LinkFaults, latest, requiredExecutors),
+                ExecutedHeightOf, new ProcedureLinks(processTable.DatabaseOf, arrivals.Announce, calls, latest),
                 processTable.LagsInCluster, hasCaughtUp, spec.Protocol?.Governance.Select(act => act.Call).ToArray());
             observers.Runbook = operations.Runbook;
             observers.Recoveries = operations.Recoveries;
@@ -86,9 +80,8 @@ internal sealed class Processes
             new RandomRestores(rate, upgrade, spec.Nodes, new KeyedRandom(spec.Seed),
                 operations!, Take, IsUnaffected).Begin();
         EpochTiming epoch = spec.Epochs[^1];
-        observers.Restarts = operations?.BeginRestarts(
-            SimDuration.FromSeconds((long)epoch.TargetDurationSeconds).Times(1, (long)epoch.Views),
-            new KeyedRandom(spec.Seed), IsUnaffected);
+        SimDuration viewTime = SimDuration.FromSeconds((long)epoch.TargetDurationSeconds).Times(1, (long)epoch.Views);
+        observers.Restarts = operations?.BeginRestarts(viewTime, new KeyedRandom(spec.Seed), IsUnaffected);
         admin?.Begin(scheduler);
     }
 
@@ -171,10 +164,10 @@ internal sealed class Processes
 
     public void End(SimTime now) => operations?.End(now);
 
-    /// <inheritdoc cref="AwaitedNode"/>
+    /// <summary>The nodes that are offline or loading at the run's end, and due to work again.</summary>
     public AwaitedNode[] AwaitedAt(SimTime end) => awaited.At(end);
 
-    /// <inheritdoc cref="RolloutRun.StateAt"/>
+    /// <summary>How far each rollout has come at the run's end.</summary>
     public RolloutState[] RolloutsAt(SimTime end) => operations?.RolloutsAt(end) ?? [];
 
     /// <summary>Stops a node's process and notifies the observers and operators.</summary>
@@ -219,13 +212,17 @@ internal sealed class Processes
         spec.Stop.Awaited?.Last, spec.Pipeline?.Sealing.RequiredExecutors ?? 1)
     { AnnounceAgain = announceAgain };
 
+    /// <summary>A node's executed height. Without a pipeline, an execution node only follows the chain.</summary>
+    private Height? ExecutedHeightOf(int node) =>
+        processTable.CoreOf(node).Executor is { } engine ? engine.Executed : processTable.ChainOf(node)?.Height;
+
     /// <summary>How many verifiers may refuse a chunk that the most lenient consensus node still seals.</summary>
     private int ToleratedRefusals()
     {
         if (spec.Pipeline is not { } pipeline) return int.MaxValue;
         int needed = Enumerable.Range(0, spec.Nodes.Count)
             .Where(node => spec.Nodes[node] is { Role: Role.Consensus, Weight: > 0 } && processTable.IsUp(node))
-            .Select(node => processTable.CoreOf(node).Sealer?.ApprovalsForNextSeal
+            .Select(node => processTable.CoreOf(node).SealingEngine?.ApprovalsForNextSeal
                 ?? pipeline.ForNode(node, installations!.ImageOf(node).Name).Sealing.RequiredApprovals)
             .DefaultIfEmpty(pipeline.Sealing.RequiredApprovals).Min();
         return needed > 0 ? pipeline.Verification.PerChunk - needed : int.MaxValue;
@@ -350,7 +347,7 @@ internal sealed class Processes
     private void Take(SimTime due, int node, NodeCommand command)
     {
         if (command is not NodeCommand.Start || !ProcessScheduler.IsHeldDown(node, due, spec.NodeFaults))
-            scheduler.Push(due, EventClass.Order, node, -1, command);
+            scheduler.Push(due, EventClass.Order, node, from: -1, command);
         else if (operations is not null)
             Report(clock, node, new Notice.Skipped(new OperatorAction(ActionKind.Start), SkipReason.HeldDown));
     }

@@ -23,14 +23,15 @@ internal sealed class RandomCrashes(
     {
         foreach (CrashRate rate in crashes)
         {
-            var crash = new Kind(EventTimes.OfCrashes(rate.MeanBetween), null, at => isUnaffected(rate.Role, at));
+            EventTimes times = EventTimes.OfCrashes(rate.MeanBetween);
+            var crash = new Kind(times, Lasting: null, at => isUnaffected(rate.Role, at));
             for (int node = 0; node < nodes.Count; node++)
-                if (nodes[node].Role == rate.Role) Await(crash, SimTime.Zero, node, 0);
+                if (nodes[node].Role == rate.Role) Await(crash, SimTime.Zero, node, count: 0);
         }
 
         if (outages is null) return;
         var outage = new Kind(EventTimes.OfOutages(outages.Every), outages.Lasting);
-        foreach (int node in outages.Nodes.Members) Await(outage, SimTime.Zero, node, 0);
+        foreach (int node in outages.Nodes.Members) Await(outage, SimTime.Zero, node, count: 0);
     }
 
     /// <summary>Schedules a node's next random failure, which in turn schedules the one after it.</summary>
@@ -44,6 +45,8 @@ internal sealed class RandomCrashes(
         {
             give(at, node, new NodeCommand.Stop(StopCause.Crash));
             give(end, node, new NodeCommand.Start());
+
+            // An Attend command only runs its callback when it is due.
             give(end, node, new NodeCommand.Attend(_ => Await(kind, end, node, count + 1)));
             return;
         }

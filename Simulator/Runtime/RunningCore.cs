@@ -29,10 +29,11 @@ internal readonly struct RunningCore
         Core = core;
         ICore chain = (core as Joiner)?.Node ?? core;
         if (chain is RoleNode node)
-            (chain, role) = (node.Chain, (node.Engine as ProtocolStateEngine)?.RoleEngine ?? node.Engine);
+            (chain, role) = (node.Chain, RoleEngineOf(node));
         (Replica, follower) = (chain as Replica, chain as Follower);
         if (role is not (ConsensusEngine or CollectionEngine or AccessEngine or VerificationEngine)) role = null;
-        (access, isAlwaysSilent) = (role as AccessEngine, role is ConsensusEngine or VerificationEngine);
+        access = role as AccessEngine;
+        isAlwaysSilent = role is ConsensusEngine or VerificationEngine;
     }
 
     /// <summary>The node's protocol state machine; null if the process is down.</summary>
@@ -42,7 +43,7 @@ internal readonly struct RunningCore
     public Replica? Replica { get; }
 
     /// <summary>The node's consensus engine, if any.</summary>
-    public ConsensusEngine? Sealer => role as ConsensusEngine;
+    public ConsensusEngine? SealingEngine => role as ConsensusEngine;
 
     /// <summary>The node's verification engine, if any.</summary>
     public VerificationEngine? Verifier => role as VerificationEngine;
@@ -51,9 +52,8 @@ internal readonly struct RunningCore
     public ClusterReplicas? Replicas => (role as CollectionEngine)?.Replicas;
 
     /// <summary>The node's execution engine, if any.</summary>
-    public ExecutionEngine? Executor => ((Core as Joiner)?.Node ?? Core) is RoleNode node
-        ? ((node.Engine as ProtocolStateEngine)?.RoleEngine ?? node.Engine) as ExecutionEngine
-        : null;
+    public ExecutionEngine? Executor =>
+        ((Core as Joiner)?.Node ?? Core) is RoleNode node ? RoleEngineOf(node) as ExecutionEngine : null;
 
     public bool HasBuiltInEngine => role is not null || Executor is not null;
 
@@ -78,13 +78,17 @@ internal readonly struct RunningCore
     public FilterResult Filter(NodeId from, Message message, bool asksAdmission) =>
         !asksAdmission || Core!.Admits(from, message) ? Filter(message) : FilterResult.Nothing;
 
-    /// <inheritdoc cref="ICore.Filter"/>
+    private static IEngine RoleEngineOf(RoleNode node) =>
+        (node.Engine as ProtocolStateEngine)?.RoleEngine ?? node.Engine;
+
+    /// <summary>Asks the innermost handler of a message. Naming its type avoids an interface call.</summary>
     private FilterResult Filter(Message message)
     {
         MessageKind kind = message.CachedKind;
         if (kind.IsMainChain())
             return Replica?.Filter(message) ?? follower?.Filter(message) ?? Core!.Filter(message);
-        return ProtocolStateEngine.ReadsItself(kind) ? Core!.Filter(message) : role switch
+        if (ProtocolStateEngine.ReadsItself(kind)) return Core!.Filter(message);
+        return role switch
         {
             ConsensusEngine consensus => consensus.Filter(message),
             CollectionEngine collection => collection.Filter(message),

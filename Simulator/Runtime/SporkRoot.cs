@@ -28,7 +28,8 @@ internal static class SporkRoot
     public static Snapshot On(RunSpec run, Ledger chain, IReadOnlyList<Disk?> disks, SimTime begins)
     {
         Block tip = chain.At(chain.Height)!.Block;
-        (Seal last, View view) = (((Payload.Main)tip.Payload!).LastSeal, Highest(tip, disks).Next);
+        Seal last = ((Payload.Main)tip.Payload!).LastSeal;
+        View view = Highest(tip, disks).Next;
         var before = (KeyValueSnapshot)ProtocolStateEngine.StateOf(tip);
         var contracts = (SystemContracts)last.Result.Contracts!;
         ServiceEvent.EpochSetup setup =
@@ -39,18 +40,20 @@ internal static class SporkRoot
             ServiceEvents = [],
             Contracts = contracts.Reset(setup, tip.Height.Next),
         };
-        EpochState epochs = new(null, EpochEntry.Of(setup, EpochPlanner.RootCommit(setup)), null, IsFallback: false);
-        Block root = Block.RootOn(tip, view,
-            new Payload.Main([], [], [], new Seal(last.BlockId, last.Height, result), NewStore(run, before, epochs)));
-        chain.Append(new Message.Proposal(root, null));
+        EpochEntry epoch = EpochEntry.Of(setup, EpochPlanner.RootCommit(setup));
+        EpochState epochs = new(Previous: null, epoch, Next: null, IsFallback: false);
+        var seal = new Seal(last.BlockId, last.Height, result);
+        var payload = new Payload.Main(Guarantees: [], Receipts: [], Seals: [], seal, NewStore(run, before, epochs));
+        Block root = Block.RootOn(tip, view, payload);
+        chain.Append(new Message.Proposal(root, LastViewTc: null));
 
         List<Block> segment = [];
         for (Height height = last.Height; height <= root.Height; height = height.Next)
             segment.Add(chain.At(height)!.Block);
-        return new Snapshot(segment, []);
+        return new Snapshot(segment, Beacons: []);
     }
 
-    /// <summary>A store with nothing that governance has set or scheduled.</summary>
+    /// <summary>A new key-value store of the protocol state, with nothing that governance has set or scheduled.</summary>
     /// <remarks>A planned spork has the newest version that its image reads, which is the bootstrap tool's default. A
     /// spork that repairs an outage leaves most nodes their image, so operators name the chain's version instead
     /// (--kvstore-version).</remarks>

@@ -118,7 +118,11 @@ internal sealed class TimeoutInbox
         ReadOnlySpan<Event> checks = Checks.Items();
         int first = -1;
         for (int i = 0; i < checks.Length; i++)
-            if (Event.IsBefore(checks[i], in first < 0 ? ref until : ref checks[first])) first = i;
+        {
+            ref readonly Event earliest = ref first < 0 ? ref until : ref checks[first];
+            if (Event.IsBefore(checks[i], earliest)) first = i;
+        }
+
         return first;
     }
 

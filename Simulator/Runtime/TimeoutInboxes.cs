@@ -30,6 +30,8 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     private readonly ViewEntries entries;
     private readonly Effects effects = new();
     private ulong[] due = new ulong[64];
+
+    /// <summary>Whether the current event is handled without first processing its node's deferred objects.</summary>
     private bool isBehind;
 
     private TimeoutInboxes(
@@ -51,8 +53,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         scheduler.Bypass = this;
     }
 
-    /// <summary>The earliest time at which any node's deferred timeout objects must be processed, before other events
-    /// at that time.</summary>
+    /// <summary>When deferred objects must next be processed at any node, before other events at that time.</summary>
     public SimTime Next { get; private set; } = SimTime.Never;
 
     /// <summary>The number of deferred timeout objects delivered to running nodes.</summary>
@@ -61,20 +62,21 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     /// <summary>Validations completed outside the main event queue.</summary>
     public long Checks { get; private set; }
 
-    /// <summary>Creates a run's inboxes. Returns null if deferring timeout objects could change the run, or would gain
-    /// nothing.</summary>
+    /// <summary>Creates a run's inboxes; null if deferring could change the run, or would gain nothing.</summary>
     /// <remarks>A Byzantine node, or one that lost its safety data, may send objects whose rejection is reported. After
     /// a spork, objects of two chains may mix. With ejections or message formats, whether an object is read depends on
     /// when it is processed.</remarks>
     public static TimeoutInboxes? Of(RunSpec spec, TestHooks hooks, EventScheduler scheduler, ProcessTable processTable,
-        Links links, Processing processing, WorkScheduler work) =>
-        spec is { Liars.Count: 0, MayEject: false } && hooks.KeepsNodes && spec.Upgrade is not { MaySpork: true }
-        && spec.Upgrade?.AllImagesRead(MessageKind.Timeout) != false
-        && spec.Nodes.All(node => node.TwinOf is null)
-        && spec.NodeFaults.All(fault => fault.Effect.Loses == DiskLoss.Nothing)
-        && scheduler.SortsInsertions && processing.ShortestTimeoutCheck > SimDuration.Zero
-            ? new TimeoutInboxes(spec, scheduler, processTable, links, processing, work)
-            : null;
+        Links links, Processing processing, WorkScheduler work)
+    {
+        if (spec.Liars.Count > 0 || spec.MayEject || !hooks.KeepsNodes) return null;
+        if (spec.Upgrade is { } upgrade && (upgrade.MaySpork || !upgrade.AllImagesRead(MessageKind.Timeout)))
+            return null;
+        if (spec.Nodes.Any(node => node.TwinOf is not null)) return null;
+        if (spec.NodeFaults.Any(fault => fault.Effect.Loses != DiskLoss.Nothing)) return null;
+        if (!scheduler.SortsInsertions || processing.ShortestTimeoutCheck <= SimDuration.Zero) return null;
+        return new TimeoutInboxes(spec, scheduler, processTable, links, processing, work);
+    }
 
     public int Gather(in Broadcast broadcast)
     {
@@ -139,7 +141,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     public void LookAround()
     {
         SimTime now = Next;
-        var until = new Event(now, default, 0, 0, 0, null);
+        Event until = FirstEventAt(now);
         Next = SimTime.Never;
         foreach (int node in consensus)
         {
@@ -179,8 +181,8 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     {
         int node = done.Node;
         ref Vigil vigil = ref vigils[node];
-        ulong view = processTable.StandsUntil(node) > done.At
-            ? 0 : processTable.ReplicaOf(node)?.CountsTimeoutsOf?.Value ?? 0;
+        bool isPaused = processTable.StandsUntil(node) > done.At;
+        ulong view = isPaused ? 0 : processTable.ReplicaOf(node)?.CountsTimeoutsOf?.Value ?? 0;
         if (done.Payload is Message.Timeout { View.Value: var sent }) vigil.Ahead = Math.Max(vigil.Ahead, sent);
         if (vigil.Ahead > view) view = 0;
         if (done.Class == EventClass.Order || (view == 0 && vigil.View > 0)) Recall(node, done);
@@ -213,8 +215,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         if (!isBehind) CatchUp(node, next);
     }
 
-    /// <summary>Accounts for one more timeout object in flight to a node, and wakes the node earlier if
-    /// needed.</summary>
+    /// <summary>Accounts for one more object in flight to a node, and wakes the node earlier if needed.</summary>
     private void Await(ref Vigil vigil)
     {
         vigil.Spare--;
@@ -241,7 +242,8 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
             int check = inbox.FirstCheck(until);
             while (next < count || check >= 0)
             {
-                if (next < count && !(check >= 0 && inbox.Checks[check].At <= ArrivalOf(inbox, next).At))
+                bool isArrivalNext = next < count && (check < 0 || ArrivalOf(inbox, next).At < inbox.Checks[check].At);
+                if (isArrivalNext)
                 {
                     if (!Begins(ArrivalOf(inbox, next++), node, core)) continue;
                 }
@@ -257,8 +259,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     private ref readonly Copy ArrivalOf(TimeoutInbox inbox, int number) =>
         ref inbox[(int)(due[number] & TimeoutInbox.Places)];
 
-    /// <summary>Starts validating an arriving timeout object; false if it is ignored or must wait for a
-    /// worker.</summary>
+    /// <summary>Starts validating an arriving object; false if it is ignored or must wait for a worker.</summary>
     private bool Begins(in Copy copy, int node, Replica core)
     {
         if (core.Filter(copy.Message) != FilterResult.Reading) return false;
@@ -327,8 +328,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         vigil.Seen = broadcasts.End;
     }
 
-    /// <summary>Moves a node's outstanding timeout objects to the main event queue, for example when its process starts
-    /// or stops.</summary>
+    /// <summary>Moves a node's outstanding objects to the main queue, as when its process starts or stops.</summary>
     private void Recall(int node, in Event order)
     {
         for (long number = broadcasts.First; number < broadcasts.End; number++)
@@ -350,9 +350,11 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     /// <summary>Keeps a timeout object for an offline node, which may restart before it arrives.</summary>
     private void AddToLost(TimeoutInbox inbox, in Copy copy)
     {
-        if (inbox.IsFull) inbox.Forget(new Event(scheduler.Now, default, 0, 0, 0, null));
+        if (inbox.IsFull) inbox.Forget(FirstEventAt(scheduler.Now));
         inbox.Add(copy);
     }
+
+    private static Event FirstEventAt(SimTime at) => new(at, order: 0, node: 0, from: 0, payload: null);
 
     /// <summary>One node's bookkeeping of how long its timeout objects can be deferred.</summary>
     private struct Vigil
@@ -367,8 +369,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         /// <summary>The log index of the first broadcast that the node has not examined.</summary>
         public long Seen;
 
-        /// <summary>How many timeout objects the node could count without reaching a weight threshold, as of its last
-        /// update.</summary>
+        /// <summary>How many objects the node could count below a weight threshold, as of its last update.</summary>
         public int Left;
 
         /// <summary>How many more timeout objects may be sent to the node before it can reach a threshold.</summary>

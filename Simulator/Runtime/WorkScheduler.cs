@@ -71,7 +71,6 @@ internal sealed class WorkScheduler(EventScheduler scheduler, Processing process
 
     /// <summary>Schedules a job's completion.</summary>
     /// <param name="now">True time.</param>
-    /// <param name="offset">How far the node's clock is ahead.</param>
     public void Begin(SimTime now, int node, Job job, SimDuration offset)
     {
         SimTime done = job is Job.PublishInCluster { Target: var target }

@@ -95,7 +95,9 @@ internal sealed class BlockTree
         (Finalized, SealedHeight) = (final, final.LastSeal.Height);
         foreach (TreeBlock other in unfinalized.Items())
         {
-            if (other.IsFinal || (other.Height > final.Height && !other.Parent!.IsOrphaned)) continue;
+            if (other.IsFinal) continue;
+            bool isOrphaned = other.Height <= final.Height || other.Parent!.IsOrphaned;
+            if (!isOrphaned) continue;
             other.IsOrphaned = true;
             blocks.Remove(other.Block.Id.Value);
         }

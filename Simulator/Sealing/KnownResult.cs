@@ -1,6 +1,6 @@
 namespace FlowSim.Sealing;
 
-/// <summary>A known result, with its receipts, approvals and the blocks that incorporate it.</summary>
+/// <summary>An execution result that a consensus node knows, with its receipts, approvals and the blocks that incorporate it.</summary>
 /// <param name="executors">How many receipts to make room for.</param>
 internal sealed class KnownResult(ExecutionResult result, int executors)
 {
@@ -73,11 +73,15 @@ internal sealed class KnownResult(ExecutionResult result, int executors)
         return true;
     }
 
-    /// <summary>Whether an approval is a duplicate or has an invalid chunk index.</summary>
+    /// <summary>Whether a verifier has approved a chunk. Also true for an invalid chunk index, so that such an approval is ignored like a duplicate.</summary>
     public bool IsApprovedBy(int chunk, NodeId approver) =>
         (uint)chunk >= (uint)chunks || approvals.Items().Contains(KeyOf(chunk, approver));
 
-    public void AddApproval(int chunk, NodeId approver) => (approvals ??= new(3 * chunks)).Add(KeyOf(chunk, approver));
+    public void AddApproval(int chunk, NodeId approver)
+    {
+        const int UsualApprovalsPerChunk = 3;
+        (approvals ??= new(UsualApprovalsPerChunk * chunks)).Add(KeyOf(chunk, approver));
+    }
 
     /// <summary>Counts the approvals received so far against one block's verifier assignment for this result.</summary>
     public void CountApprovals(IncorporatedResult incorporation)

@@ -80,8 +80,8 @@ internal sealed class PayloadBuilder(
     public Payload.Main Build(TreeBlock parent, bool seals)
     {
         IReadOnlyList<Seal> chosen = seals ? Seals(parent) : [];
-        return new Payload.Main(
-            Guarantees(parent), receipts.Above(parent), chosen, chosen.Count > 0 ? chosen[^1] : parent.LastSeal);
+        Seal lastSeal = chosen.Count > 0 ? chosen[^1] : parent.LastSeal;
+        return new Payload.Main(Guarantees(parent), receipts.Above(parent), chosen, lastSeal);
     }
 
     private List<Guarantee> Guarantees(TreeBlock parent)

@@ -59,14 +59,16 @@ internal sealed class PayloadValidator(
     }
 
     /// <summary>Whether a result correctly extends one on the fork or earlier in this payload.</summary>
-    private bool IsFounded(ExecutionResult result, TreeBlock parent)
+    private bool IsFounded(ExecutionResult result, TreeBlock parent) =>
+        FindOnFork(result.PreviousId, parent) is { } previous && rules.IsWellFormed(result, previous);
+
+    private ExecutionResult? FindOnFork(ResultId id, TreeBlock parent)
     {
         Seal last = parent.LastSeal;
-        ExecutionResult? previous = result.PreviousId == last.Result.Id ? last.Result
-            : brought.TryGetValue(result.PreviousId, out ExecutionResult? above) ? above
-            : results.Find(result.PreviousId) is { } known && known.Height > last.Height && known.On(parent) is not null
-                ? known.Result : null;
-        return previous is not null && rules.IsWellFormed(result, previous);
+        if (id == last.Result.Id) return last.Result;
+        if (brought.TryGetValue(id, out ExecutionResult? inPayload)) return inPayload;
+        if (results.Find(id) is not { } known || known.Height <= last.Height) return null;
+        return known.On(parent) is null ? null : known.Result;
     }
 
     private bool AreSealsValid(Payload.Main main, TreeBlock parent)

@@ -4,7 +4,7 @@ using FlowSim.Pipeline;
 namespace FlowSim.Sealing;
 
 /// <summary>Tracks a node's sealable results, by receipts, approvals and emergency sealing.</summary>
-/// <remarks>flow-go engine/consensus/{matching,sealing,approvals}.</remarks>
+/// <remarks>A result becomes known by a receipt, and is incorporated by the first block of a fork that includes it. That block's child assigns the verifiers. With their approvals, or in emergency sealing, its seal enters the seal pool. See flow-go engine/consensus/{matching,sealing,approvals}.</remarks>
 internal sealed class SealCandidates
 {
     private readonly Roster roster;
@@ -139,7 +139,7 @@ internal sealed class SealCandidates
 
             incorporated.Assign(assignments.Verifiers(block.Block.ParentId, incorporated.Known.Result),
                 RequiredApprovals);
-            if (incorporated.IsApproved) Offer(incorporated, false, into);
+            if (incorporated.IsApproved) Offer(incorporated, isEmergency: false, into);
         }
     }
 
@@ -169,7 +169,7 @@ internal sealed class SealCandidates
         {
             bool was = incorporated.IsApproved;
             incorporated.Count(approval.Chunk, approval.Approver);
-            if (!was && incorporated.IsApproved) Offer(incorporated, false, into);
+            if (!was && incorporated.IsApproved) Offer(incorporated, isEmergency: false, into);
         }
     }
 
@@ -208,7 +208,7 @@ internal sealed class SealCandidates
                     if (incorporated.IsSealable || !incorporated.Block.IsFinal
                         || incorporated.Block.Height.Value + spec.EmergencyAfterIncorporated > finalized) continue;
                     incorporated.IsEmergency = true;
-                    Offer(incorporated, true, into);
+                    Offer(incorporated, isEmergency: true, into);
                 }
         }
     }
