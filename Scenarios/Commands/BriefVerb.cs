@@ -1,13 +1,12 @@
 using System.CommandLine;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Runbooks;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The <c>brief</c> command.</summary>
+/// <summary>The <c>brief</c> command: turns its options into a <see cref="RunbookRequest"/>, from which <see cref="BriefCommand"/> writes an upgrade runbook. <see cref="ByHeight"/> is the strategy <c>hcu</c>.</summary>
 internal static class BriefVerb
 {
     public static Command Create(TextWriter output, TextWriter error, int? columns, ProgressOutput? progress)
@@ -137,22 +136,19 @@ internal static class BriefVerb
             RunbookRequest request = new(
                 Inventory.Read(list, parsed.GetRequiredValue(to), regions, parsed.GetValue(from)),
                 StrategyOf(parsed.GetRequiredValue(strategy)), WindowOf(parsed.GetRequiredValue(window)),
-                Clock.Read(at.Name, parsed.GetValue(at)), null, ProfileOf(parsed.GetRequiredValue(profile)),
+                Clock.Read(at.Name, parsed.GetValue(at)), Epoch: null, ProfileOf(parsed.GetRequiredValue(profile)),
                 (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), min: 1, max: 1000, otherwise: 10));
             if (parsed.GetValue(height) is { } text)
             {
                 if (request.Strategy is not ByHeight) throw new ScenarioException("--height requires --strategy hcu");
-                request = request with
-                {
-                    Height = CommandLine.Number("--height", text, min: 1, long.MaxValue,
-                    otherwise: 0)
-                };
+                request = request with { Height = CommandLine.Number("--height", text, min: 1, long.MaxValue) };
             }
 
             if (parsed.GetValue(affected) is { } share)
             {
-                request = request.Strategy is ByHeight ? request.Affecting(affected.Name, share)
-                    : throw new ScenarioException($"{affected.Name} requires --strategy hcu");
+                if (request.Strategy is not ByHeight)
+                    throw new ScenarioException($"{affected.Name} requires --strategy hcu");
+                request = request.Affecting(affected.Name, share);
             }
 
             if (parsed.GetValue(replay) is { } log)
@@ -172,7 +168,8 @@ internal static class BriefVerb
             if (parsed.GetValue(bugShare) is { } rarest)
                 request = request with { BugShare = BugShareOf(request, rarest) };
             request = request.Checked() with { EmergencySealing = IsOn(emergency.Name, parsed.GetValue(emergency)) };
-            if (request.At?.AddSeconds(request.Strategy.OpenFor(request).TotalSeconds) < DateTime.UtcNow)
+            DateTime? upgradeEnd = request.At?.AddSeconds(request.Strategy.OpenFor(request).TotalSeconds);
+            if (upgradeEnd < DateTime.UtcNow)
                 throw new ScenarioException($"--at: {parsed.GetValue(at)} UTC is in the past; give the planned time");
             request = request with
             {
@@ -182,13 +179,13 @@ internal static class BriefVerb
             };
             if (parsed.GetValue(protocol) is { } next)
                 request = request with { ProtocolVersion = VersionOf(request, next) };
-            RunOptions options = simulation.Parse(parsed, list, new Selection(null, null, null)) with
+            RunOptions options = simulation.Parse(parsed, list, SelectionOptions.Everything) with
             {
                 ProgressOutput = progress ?? new ProgressOutput(TextWriter.Null, IsTerminal: false),
             };
-            request = request.InNetwork(
-                parsed.GetValue(rtt) is { } path ? Path.GetRelativePath(options.Out, path).Replace('\\', '/') : null,
-                PlacementOf(parsed.GetValue(placement), regions)) with
+            string? rttPathFromResults =
+                parsed.GetValue(rtt) is { } path ? Path.GetRelativePath(options.Out, path).Replace('\\', '/') : null;
+            request = request.InNetwork(rttPathFromResults, PlacementOf(parsed.GetValue(placement), regions)) with
             {
                 Announced = parsed.GetValue(announced),
                 Contact = parsed.GetValue(call),
@@ -200,9 +197,13 @@ internal static class BriefVerb
         return verb;
     }
 
-    private static IEnumerable<(string, long)>? PlacementOf(string? typed, RttMatrix regions) => typed is null ? null
-        : NetworkFormat.Placement.Read(YamlText.Parse(new InputFile("--placement", [], $"{{ {typed} }}")))
+    private static IEnumerable<(string, long)>? PlacementOf(string? typed, RttMatrix regions)
+    {
+        if (typed is null) return null;
+        InputFile asYamlMapping = new("--placement", [], $"{{ {typed} }}");
+        return NetworkFormat.Placement.Read(YamlText.Parse(asYamlMapping))
             .Select(place => (regions.Regions[regions.IndexOf(place.Region)], place.Share));
+    }
 
     private static bool? IsOn(string option, string? typed) => typed?.ToLowerInvariant() switch
     {
@@ -230,13 +231,14 @@ internal static class BriefVerb
     {
         if (request.Strategy is not ByProtocolVersion)
             throw new ScenarioException("--protocol-version requires --strategy protocol-version");
-        long version = CommandLine.Number("--protocol-version", text, min: 1, int.MaxValue, otherwise: 0);
+        long version = CommandLine.Number("--protocol-version", text, min: 1, int.MaxValue).Value;
         if (request.Versions?.Protocol is not { } current || (ulong)version == current + 1) return version;
         throw new ScenarioException(FormattableString.Invariant(
             $"--protocol-version: the snapshot has version {current}, so nodes would ignore {version}, which does not ")
             + "follow it directly; if the release adds no protocol version, use --strategy rolling");
     }
 
+    /// <summary>Returns the name if it is that of a built-in profile with a transaction pipeline.</summary>
     private static string ProfileOf(string name)
     {
         string[] usable = [.. Profile.BuiltIn.Where(profile =>
@@ -264,21 +266,24 @@ internal static class BriefVerb
                 + "epoch in which the upgrade takes place");
     }
 
-    private static SimDuration LoadingOf(RunbookRequest request, string text) => request.Strategy is ByHeight
-        ? throw new ScenarioException("--load-state does not apply to --strategy hcu, whose runbook gives the downtime "
-            + "with and without a ledger service; remove it")
-        : DurationOf("--load-state", text, "1s", "1h");
+    private static SimDuration LoadingOf(RunbookRequest request, string text)
+    {
+        if (request.Strategy is not ByHeight) return DurationOf("--load-state", text, min: "1s", max: "1h");
+        throw new ScenarioException("--load-state does not apply to --strategy hcu, whose runbook gives the downtime "
+            + "with and without a ledger service; remove it");
+    }
 
     private static long BugShareOf(RunbookRequest request, string text)
     {
-        if (NodeByNode.TimesOf(request) is null)
+        bool soaksExecutionNodes = NodeByNode.TimesOf(request) is not null;
+        if (!soaksExecutionNodes)
             throw new ScenarioException("--find-share sets the soak of execution nodes, so it requires --strategy "
                 + "rolling or protocol-version, and an execution node to upgrade");
         long share = request.Affecting("--find-share", text).ChunksAffected;
         return share > 0 ? share : throw new ScenarioException("--find-share: write at least 0.0001%");
     }
 
-    private static SimDuration WindowOf(string text) => DurationOf("--window", text, "1m", "60 days");
+    private static SimDuration WindowOf(string text) => DurationOf("--window", text, min: "1m", max: "60 days");
 
     /// <summary>Suggests up to two units with which a bare number is in range, as in <c>30m or 30h</c>. If there is
     /// none, it states the range.</summary>

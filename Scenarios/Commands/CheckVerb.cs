@@ -58,10 +58,13 @@ internal static class CheckVerb
         return verb;
     }
 
-    private static string? Reason(string? why) => why is null ? null
-        : string.IsNullOrWhiteSpace(why)
-            ? throw new ScenarioException("--accept needs a reason; write for instance --accept \"shorter timeouts\"")
-            : ScenarioException.OneLine(why.Trim());
+    private static string? Reason(string? why)
+    {
+        if (why is null) return null;
+        if (string.IsNullOrWhiteSpace(why))
+            throw new ScenarioException("--accept needs a reason; write for instance --accept \"shorter timeouts\"");
+        return ScenarioException.OneLine(why.Trim());
+    }
 
     private static TimeSpan BudgetOf(string text)
     {

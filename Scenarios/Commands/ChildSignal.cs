@@ -14,12 +14,14 @@ internal static class ChildSignal
     public static void Restore()
     {
         if (!OperatingSystem.IsLinux() && !OperatingSystem.IsMacOS()) return;
+        // The numbers of SIGCHLD and SIG_UNBLOCK.
         (int child, int unblock) = OperatingSystem.IsLinux() ? (17, 1) : (20, 2);
         // A sigset_t has at most 1,024 bits, and the lowest stands for signal 1.
         uint[] set = new uint[32];
         set[0] = 1u << (child - 1);
         try
         {
+            // Handler 0 is SIG_DFL, the default action.
             _ = Signal(child, handler: 0);
             _ = Mask(unblock, set, before: 0);
         }

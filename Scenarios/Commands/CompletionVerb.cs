@@ -9,6 +9,7 @@ namespace FlowSim.Scenarios.Commands;
 /// <remarks>The scripts query <c>flowsim</c> itself, so they know the installed version's flags.</remarks>
 internal static partial class CompletionVerb
 {
+    /// <summary>The hidden form that the scripts call: <c>flowsim completion ask CURSOR LINE</c>.</summary>
     private const string Ask = "ask";
 
     private static readonly Dictionary<string, string> Scripts = new()
@@ -62,18 +63,18 @@ internal static partial class CompletionVerb
             string wanted = parsed.GetRequiredValue(shell);
             if (wanted is Ask && parsed.GetValue(requested) is [var point, var line])
             {
-                int position = (int)CommandLine.Number("completion ask", point, min: 0, line.Length, otherwise: 0);
+                int position = (int)CommandLine.Number("completion ask", point, min: 0, line.Length);
                 // Skip the program name, which may be any path.
                 int name = line.IndexOf(' ') + 1;
                 foreach (string word in WordsFor(root, line[name..], position - name)) output.Write(word + "\n");
                 return ExitCode.Ok;
             }
 
-            output.Write(Scripts.TryGetValue(wanted, out string? script)
-                ? script.ReplaceLineEndings("\n")
-                : throw new ScenarioException(
+            if (!Scripts.TryGetValue(wanted, out string? script))
+                throw new ScenarioException(
                     $"completion: '{wanted}' is not a supported shell; "
-                        + $"{Suggestions.Allowed(wanted, [.. Scripts.Keys])}"));
+                        + $"{Suggestions.Allowed(wanted, [.. Scripts.Keys])}");
+            output.Write(script.ReplaceLineEndings("\n"));
             return ExitCode.Ok;
         });
         return verb;
@@ -90,7 +91,7 @@ internal static partial class CompletionVerb
     private static IEnumerable<string> WordsFor(RootCommand root, string line, int position)
     {
         if (position < 0) return [];
-        // A shell offers files only if it gets no words, so options wait for their dash.
+        // A shell offers file names only if it gets no completions, so options are offered only once a dash is typed.
         bool isOption = line[..position].Split(' ')[^1].StartsWith('-');
         return root.Parse(line).GetCompletions(position).Select(item => item.Label)
             .Where(word => isOption || word is not ['-' or '/', ..]).Distinct();

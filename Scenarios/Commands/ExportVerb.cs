@@ -83,6 +83,7 @@ internal static class ExportVerb
             ExportCommand Load() => new(
                 new RunOptions(scenarios, filters.Read(parsed), results, Workers: 1, IsFresh: false,
                     ChecksInvariants: true), target, output, error);
+            // Another build's runs are found only if the scenario is planned as that build planned it.
             ExportCommand command = build is null ? Load() : StoredReading.ReadAs(build, Load);
             if (wanted is not Parquet)
             {
@@ -116,8 +117,9 @@ internal static class ExportVerb
         try
         {
             SimDuration every = GoDuration.Parse(text ?? "15s");
-            return every >= SimDuration.FromSeconds(1) ? every : throw new FormatException(
-                $"{text} is too short; the minimum is 1s");
+            if (every < SimDuration.FromSeconds(1))
+                throw new FormatException($"{text} is too short; the minimum is 1s");
+            return every;
         }
         catch (FormatException wrong)
         {

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using FlowSim.Scenarios.Calibration;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Running;
 
@@ -50,13 +49,13 @@ internal static class FittingVerbs
         {
             string[] data = parsed.GetRequiredValue(files);
             string name = Path.GetFileNameWithoutExtension(data[0]);
-            RunOptions options = simulation.Parse(parsed,
-                Path.Combine(parsed.GetRequiredValue(simulation.Results), $"{name}-fit.yaml"),
-                new Selection(null, null, null));
+            string scenarioPath = Path.Combine(parsed.GetRequiredValue(simulation.Results), $"{name}-fit.yaml");
+            RunOptions options = simulation.Parse(parsed, scenarioPath, SelectionOptions.Everything);
             using Interruption interruption = new();
-            return new FitCommand(data, ProfileOf(parsed.GetRequiredValue(profile)),
-                (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), min: 2, max: 100, otherwise: 4), options,
-                output, error, columns)
+            InputFile profileFile = ProfileOf(parsed.GetRequiredValue(profile));
+            int seedsPerModel =
+                (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), min: 2, max: 100, otherwise: 4);
+            return new FitCommand(data, profileFile, seedsPerModel, options, output, error, columns)
             {
                 KnownFlags = parsed.GetValue(flags),
                 KnownGains = parsed.GetValue(gains),
@@ -101,24 +100,28 @@ internal static class FittingVerbs
             string folder = parsed.GetRequiredValue(simulation.Results), given = parsed.GetRequiredValue(profile);
             string name = Path.GetFileNameWithoutExtension(data[0]);
             RunOptions options = simulation.Parse(
-                parsed, Path.Combine(folder, $"{name}-relived.yaml"), new Selection(null, null, null));
+                parsed, Path.Combine(folder, $"{name}-relived.yaml"), SelectionOptions.Everything);
             string? other = parsed.GetValue(flags);
-            if (other is not null) Flags.Shape.Check(new YamlScalar(new SourcePosition(flags.Name, 1, 1), other, true));
+            SourcePosition flagsPosition = new(flags.Name, Line: 1, Column: 1);
+            if (other is not null) Flags.Shape.Check(new YamlScalar(flagsPosition, other, IsQuoted: true));
+            // The scenario file is written to the results folder, so it names a profile file relative to that.
             string named = ProfileName.IsPath(given) ? Path.GetRelativePath(folder, given).Replace('\\', '/') : given;
             using Interruption interruption = new();
             string command = CommandLine.AsTyped(parsed);
             int times = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), min: 1, max: 1000,
-                other is null ? 3 : 8);
+                otherwise: other is null ? 3 : 8);
             return new ReliveCommand(data, (named, ProfileOf(given)), other, times, options, output, error, columns)
                 .Run(command, interruption.Token);
         });
         return verb;
     }
 
-    private static InputFile ProfileOf(string name) => ProfileName.IsPath(name)
-        ? InputFile.Read(name, name, problem => new ScenarioException($"--profile: {problem}"))
-        : Profile.BuiltIn.Contains(name)
-            ? InputFile.BuiltIn("Profiles", $"{name}.yaml")
-            : throw new ScenarioException(
-                $"--profile: '{name}' is not a profile; {Suggestions.Allowed(name, Profile.BuiltIn)}");
+    private static InputFile ProfileOf(string name)
+    {
+        if (ProfileName.IsPath(name))
+            return InputFile.Read(name, name, problem => new ScenarioException($"--profile: {problem}"));
+        if (Profile.BuiltIn.Contains(name)) return InputFile.BuiltIn("Profiles", $"{name}.yaml");
+        throw new ScenarioException(
+            $"--profile: '{name}' is not a profile; {Suggestions.Allowed(name, Profile.BuiltIn)}");
+    }
 }

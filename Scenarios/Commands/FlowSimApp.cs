@@ -36,7 +36,7 @@ public static class FlowSimApp
         // Disable background garbage collection, which would take a core from a worker.
         GCSettings.LatencyMode = GCLatencyMode.Batch;
         // Use UTF-8 regardless of the system encoding, even when redirected.
-        Console.OutputEncoding = new UTF8Encoding(false);
+        Console.OutputEncoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
         bool isTerminal = !Console.IsOutputRedirected && Environment.GetEnvironmentVariable("TERM") is not "dumb";
         bool hasEscapes = isTerminal && EscapeSequences.TryEnable();
         bool hasColours = hasEscapes && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"));
@@ -44,13 +44,16 @@ public static class FlowSimApp
         // A custom rule's console output must not corrupt worker replies or JSON.
         Console.SetOut(Console.Error);
         int? columns = isTerminal ? Math.Max(1, Console.WindowWidth) : null;
-        if (columns is { } width && Console.WindowHeight is > 0 and var height)
+        int height = isTerminal ? Console.WindowHeight : 0;
+        if (columns is { } width && height > 0)
         {
+            // The screen tracks what both streams print, to know what has scrolled out of view.
             Screen screen = new(output, width, height);
-            (output, error) = (screen, Console.IsErrorRedirected ? error : screen.Sharing(error));
+            output = screen;
+            if (!Console.IsErrorRedirected) error = screen.Sharing(error);
         }
 
         return CommandLine.Run(args, output, error, columns,
-            new ProgressOutput(Console.Error, hasEscapes && !Console.IsErrorRedirected));
+            new ProgressOutput(Console.Error, IsTerminal: hasEscapes && !Console.IsErrorRedirected));
     }
 }

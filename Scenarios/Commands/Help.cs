@@ -74,10 +74,12 @@ internal sealed class Help(TextWriter output, int? columns) : SynchronousCommand
             [.. ExitCode.All.Select(code => (code.Code.ToString(CultureInfo.InvariantCulture), code.Meaning))]);
     }
 
-    private static string UsageOf(Argument argument) =>
-        argument.Arity.MaximumNumberOfValues > 1 ? $"{argument.Name}..."
-        : argument.Arity.MinimumNumberOfValues == 0 ? $"[{argument.Name}]"
-        : argument.Name;
+    private static string UsageOf(Argument argument) => argument.Arity switch
+    {
+        { MaximumNumberOfValues: > 1 } => $"{argument.Name}...",
+        { MinimumNumberOfValues: 0 } => $"[{argument.Name}]",
+        _ => argument.Name,
+    };
 
     private static string UsageOf(Option option) =>
         option.ValueType == typeof(bool) ? option.Name : $"{option.Name} VALUE";

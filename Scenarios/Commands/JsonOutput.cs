@@ -24,10 +24,12 @@ internal sealed class JsonOutput
         List<ScenarioResult> results = [];
         try
         {
-            return Write(FailedWrites.During(() => command(options with { OnResult = results.Add }, TextWriter.Null)));
+            int code = FailedWrites.During(() => command(options with { OnResult = results.Add }, TextWriter.Null));
+            return Write(code);
         }
         catch (Exception failed) when (failed.GetBaseException() is OutOfMemoryException)
         {
+            // The caller still gets JSON, with the results so far.
             Write(ExitCode.InputOutputFailure);
             throw;
         }

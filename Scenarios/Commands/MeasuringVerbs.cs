@@ -143,12 +143,14 @@ internal static class MeasuringVerbs
         {
             only, page, workers,
         };
-        verb.SetAction(parsed => Interruption.Guard(error, cancel => new ValidateCommand(
-            PublishedFigures.All, output, StagesTo(error, columns)).Run(
-            parsed.GetValue(only), PageOf(parsed.GetValue(page)),
-            (int)CommandLine.Number("--workers", parsed.GetValue(workers), min: 1, max: 1024,
-                Environment.ProcessorCount),
-            cancel)));
+        verb.SetAction(parsed => Interruption.Guard(error, cancel =>
+        {
+            ValidateCommand command = new(PublishedFigures.All, output, StagesTo(error, columns));
+            string path = PageOf(parsed.GetValue(page));
+            int workerCount = (int)CommandLine.Number(
+                "--workers", parsed.GetValue(workers), min: 1, max: 1024, otherwise: Environment.ProcessorCount);
+            return command.Run(parsed.GetValue(only), path, workerCount, cancel);
+        }));
         return verb;
     }
 

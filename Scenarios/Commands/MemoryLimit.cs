@@ -5,8 +5,7 @@ using System.Runtime.InteropServices;
 namespace FlowSim.Scenarios.Commands;
 
 /// <summary>Tells the garbage collector about Linux's limit on a process's data (<c>ulimit -d</c>).</summary>
-/// <remarks>The runtime knows only a container's limit. At this one it does not collect sooner, and may fail in its own
-/// code, where it exits without an <see cref="OutOfMemoryException"/> or a message.</remarks>
+/// <remarks>The runtime respects only a container's limit. Under <c>ulimit -d</c> it does not collect sooner, and may fail in its own code, where it exits without an <see cref="OutOfMemoryException"/> or a message.</remarks>
 [SuppressMessage("Interoperability", "SYSLIB1054", Justification = "Generated imports need unsafe code.")]
 internal static class MemoryLimit
 {
@@ -23,9 +22,11 @@ internal static class MemoryLimit
         {
             // The soft and the hard limit; -1 is unlimited.
             nint[] limits = new nint[2];
-            if (GetLimit(Data, limits) != 0 || limits[0] < 0) return;
+            if (GetLimit(Data, limits) != 0) return;
+            nint softLimit = limits[0];
+            if (softLimit < 0) return;
             using var self = Process.GetCurrentProcess();
-            long free = limits[0] - self.PrivateMemorySize64;
+            long free = softLimit - self.PrivateMemorySize64;
             long heap = Math.Max(free - Reserve, free / 2);
             if (heap <= 0 || heap >= GC.GetGCMemoryInfo().TotalAvailableMemoryBytes) return;
             AppContext.SetData("GCHeapHardLimit", (ulong)heap);

@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The templates with a program that hosts FlowSim with a user's code, and a scenario for it.</summary>
+/// <summary>The templates of <c>flowsim new</c> that consist of two files: a single-file C# program that hosts FlowSim with a user's rule or procedure, and a scenario that uses it.</summary>
 internal static class ProgramTemplate
 {
     public static readonly string[] Kinds = ["rule", "own-procedure"];
@@ -43,9 +43,10 @@ internal static class ProgramTemplate
     public static string Next(string program, string scenario)
     {
         string packages = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(program))!, "packages");
-        return $"Wrote {program} and {scenario}. Next:\n"
-            + (Project is not null ? "" : $"  in a clone of FlowSim {Build.Version}, pack the library:  "
-                + $"dotnet pack Scenarios -p:Library=true -o {Quote.Argument(packages)}\n")
+        string packStep = Project is not null ? ""
+            : $"  in a clone of FlowSim {Build.Version}, pack the library:  "
+                + $"dotnet pack Scenarios -p:Library=true -o {Quote.Argument(packages)}\n";
+        return $"Wrote {program} and {scenario}. Next:\n" + packStep
             + "  build the program, simulate and print the answer:  "
             + $"dotnet run {Quote.Argument(program)} -- run {Quote.Argument(scenario)}\n";
     }

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using FlowSim.Scenarios.EpochRecovery;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Runbooks;
 using FlowSim.Scenarios.Running;
@@ -83,19 +82,19 @@ internal static class RecoverVerb
             {
                 Snapshot = parsed.GetValue(snapshot),
                 Profile = parsed.GetValue(profile),
-                View = (ulong?)Whole(view, 1),
-                FinalView = (ulong?)Whole(final, 1),
-                Counter = (ulong?)Whole(counter, 0),
-                Extensions = (ulong?)Whole(extensions, 0),
+                View = (ulong?)Whole(view, min: 1),
+                FinalView = (ulong?)Whole(final, min: 1),
+                Counter = (ulong?)Whole(counter, min: 0),
+                Extensions = (ulong?)Whole(extensions, min: 0),
                 At = Seconds(at),
-                TargetEnd = Whole(targetEnd, 1),
+                TargetEnd = Whole(targetEnd, min: 1),
                 End = Seconds(end),
                 Duration = DurationOf(parsed.GetValue(duration)),
                 ViewTime = ViewTimeOf(parsed.GetValue(rate)),
-                AfterStaking = (ulong?)Whole(after, 1),
+                AfterStaking = (ulong?)Whole(after, min: 1),
                 Seeds = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), min: 1, max: 1000, otherwise: 3),
             }.ToRequest();
-            RunOptions options = simulation.Parse(parsed, "recover.yaml", new Selection(null, null, null)) with
+            RunOptions options = simulation.Parse(parsed, "recover.yaml", SelectionOptions.Everything) with
             {
                 ProgressOutput = progress ?? new ProgressOutput(TextWriter.Null, IsTerminal: false),
             };
@@ -104,8 +103,7 @@ internal static class RecoverVerb
             return new RecoverCommand(request, options, output, error, columns).Run(command, interruption.Token);
 
             long? Whole(Option<string?> option, long min) =>
-                parsed.GetValue(option) is { } text ? CommandLine.Number(option.Name, text, min, MaxViews,
-                    otherwise: 0) : null;
+                CommandLine.Number(option.Name, parsed.GetValue(option), min, MaxViews);
 
             long? Seconds(Option<string?> option) =>
                 (long?)(Clock.Read(option.Name, parsed.GetValue(option)) - DateTime.UnixEpoch)?.TotalSeconds;
@@ -116,10 +114,10 @@ internal static class RecoverVerb
     private static SimDuration? ViewTimeOf(string? rate)
     {
         if (rate is null) return null;
-        return decimal.TryParse(rate, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal views)
-            && views is >= 0.01m and <= 100
-            ? new SimDuration((long)(SimDuration.NanosecondsPerSecond / views))
-            : throw new ScenarioException($"--rate: '{rate}' is not a view rate; write views per second, as in 2.0");
+        if (!decimal.TryParse(rate, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal views)
+            || views is < 0.01m or > 100)
+            throw new ScenarioException($"--rate: '{rate}' is not a view rate; write views per second, as in 2.0");
+        return new SimDuration((long)(SimDuration.NanosecondsPerSecond / views));
     }
 
     private static long? DurationOf(string? text)
@@ -128,8 +126,9 @@ internal static class RecoverVerb
         try
         {
             SimDuration duration = GoDuration.Parse(text);
-            return duration > SimDuration.Zero && duration <= SimDuration.FromSeconds(366 * 86_400)
-                && duration.Nanoseconds % SimDuration.NanosecondsPerSecond == 0
+            bool isWithinYear = duration > SimDuration.Zero && duration <= SimDuration.FromSeconds(366 * 86_400);
+            bool isWholeSeconds = duration.Nanoseconds % SimDuration.NanosecondsPerSecond == 0;
+            return isWithinYear && isWholeSeconds
                 ? duration.Nanoseconds / SimDuration.NanosecondsPerSecond
                 : throw new FormatException($"{text} is not an epoch duration; write whole seconds, as in 47550s");
         }

@@ -44,6 +44,7 @@ internal static class SchemaVerb
     {
         if (!File.Exists(scenario)) throw new ScenarioException($"--for: there is no file '{scenario}'");
         byte[] bytes = File.ReadAllBytes(scenario);
+        // A zero byte indicates UTF-16 or UTF-32, which a UTF-8 line would corrupt.
         if (Array.IndexOf(bytes, (byte)0) >= 0)
             throw new ScenarioException($"--for: {scenario} is not UTF-8; save it as UTF-8 first");
         string schema = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(scenario))!, Name);

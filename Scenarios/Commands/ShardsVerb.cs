@@ -44,9 +44,8 @@ internal static class ShardsVerb
             if (!Words.Contains(wanted))
                 throw new ScenarioException($"shards: unknown action '{wanted}'; {Suggestions.Allowed(wanted, Words)}");
             RunOptions options = simulation.Read(parsed, filters);
-            ShardedStudy study = new(options, parsed.GetValue(parts) is { } count
-                ? (int)CommandLine.Number(parts.Name, count, min: 1, Shard.Max, otherwise: 0)
-                : null);
+            int? shardCount = (int?)CommandLine.Number(parts.Name, parsed.GetValue(parts), min: 1, Shard.Max);
+            ShardedStudy study = new(options, shardCount);
             if (wanted is Missing) return new ShardsCommand(options, study, output, error).Missing();
             if (wanted is Verify)
             {
@@ -57,8 +56,9 @@ internal static class ShardsVerb
             }
 
             PlanNotes.Print(study.Sample, error);
-            foreach (var scenario in study.Sample.Select(run => run.Scenario)
-                .DistinctBy(candidate => candidate.IdleKeys))
+            // Scenarios that share their list of ineffective keys warn only once.
+            var scenarios = study.Sample.Select(run => run.Scenario).DistinctBy(scenario => scenario.IdleKeys);
+            foreach (var scenario in scenarios)
                 error.Write(string.Concat(PlanNotes.Warnings(scenario).Select(line => $"{scenario.Name}: {line}\n")));
             output.Write(ShardScript.All.First(script => script.Name == wanted).Text(study));
             return ExitCode.Ok;

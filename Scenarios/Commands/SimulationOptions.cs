@@ -44,12 +44,19 @@ internal sealed record SimulationOptions
         Description = "Also print all tables, intervals, definitions and assumptions.",
     };
 
-    public RunOptions Parse(ParseResult parsed, string file, Selection selection) => new(file, selection,
-        parsed.GetRequiredValue(Results),
-        (int)CommandLine.Number("--workers", parsed.GetValue(Workers), min: 1, max: 1024, Environment.ProcessorCount),
-        parsed.GetValue(Fresh), !parsed.GetValue(Unwatched), EngineOf(parsed.GetValue(Engine)),
-        parsed.GetValue(Figures))
-    { IsShort = parsed.CommandResult.Command.Options.Contains(Details) && !parsed.GetValue(Details) };
+    /// <summary>Reads these options. One that the command does not offer has its default.</summary>
+    public RunOptions Parse(ParseResult parsed, string file, Selection selection)
+    {
+        string results = parsed.GetRequiredValue(Results);
+        int workers = (int)CommandLine.Number(
+            "--workers", parsed.GetValue(Workers), min: 1, max: 1024, otherwise: Environment.ProcessorCount);
+        bool offersDetails = parsed.CommandResult.Command.Options.Contains(Details);
+        return new RunOptions(file, selection, results, workers, parsed.GetValue(Fresh),
+            ChecksInvariants: !parsed.GetValue(Unwatched), EngineOf(parsed.GetValue(Engine)), parsed.GetValue(Figures))
+        {
+            IsShort = offersDetails && !parsed.GetValue(Details),
+        };
+    }
 
     internal RunOptions Read(ParseResult parsed, SelectionOptions filters) =>
         Parse(parsed, parsed.GetRequiredValue(filters.File), filters.Read(parsed));
@@ -75,6 +82,9 @@ internal sealed record SimulationOptions
 /// <summary>The scenario file, and the options that pick runs out of its plan.</summary>
 internal sealed record SelectionOptions
 {
+    /// <summary>The selection of all scenarios, sets and seeds.</summary>
+    internal static Selection Everything => new(Scenario: null, Set: null, Seed: null);
+
     internal Argument<string> File { get; } = new("FILE") { Description = "A scenario file." };
 
     public Option<string?> Scenario { get; } = new("--scenario")
@@ -99,14 +109,11 @@ internal sealed record SelectionOptions
 
     public Selection Read(ParseResult parsed)
     {
-        string? seed = parsed.GetValue(Seed);
-        return new Selection(parsed.GetValue(Scenario), parsed.GetValue(Set),
-            seed is null ? null : (ulong)CommandLine.Number("--seed", seed, min: 0, long.MaxValue, otherwise: 0))
+        ulong? seed = (ulong?)CommandLine.Number("--seed", parsed.GetValue(Seed), min: 0, long.MaxValue);
+        return new Selection(parsed.GetValue(Scenario), parsed.GetValue(Set), seed)
         {
             Tag = parsed.GetValue(Tag),
-            Seeds = parsed.GetValue(Seeds) is { } count
-                ? (int)CommandLine.Number(Seeds.Name, count, min: 1, SeedsFormat.Max, otherwise: 0)
-                : null,
+            Seeds = (int?)CommandLine.Number(Seeds.Name, parsed.GetValue(Seeds), min: 1, SeedsFormat.Max),
         };
     }
 }
@@ -120,7 +127,6 @@ internal sealed class Coloured(TextWriter terminal) : TextWriter, IToneWriter
 
     public override void Write(string? value) => terminal.Write(value);
 
-    /// <inheritdoc/>
     void IToneWriter.Write(string text, Tone tone) => terminal.Write(tone switch
     {
         Tone.Plain => text,

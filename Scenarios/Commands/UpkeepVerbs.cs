@@ -36,11 +36,13 @@ internal static class UpkeepVerbs
         {
             results, prune, keep, program, file,
         };
-        verb.SetAction(parsed => new RecordsCommand(parsed.GetRequiredValue(results),
-            CommandLine.Words("--keep", parsed.GetValue(keep)) ?? [], output, error)
+        verb.SetAction(parsed =>
         {
-            Source = parsed.GetValue(file),
-        }.Run(parsed.GetValue(prune), parsed.GetValue(program)));
+            string folder = parsed.GetRequiredValue(results);
+            IReadOnlyList<string> keptBuilds = CommandLine.Words("--keep", parsed.GetValue(keep)) ?? [];
+            RecordsCommand command = new(folder, keptBuilds, output, error) { Source = parsed.GetValue(file) };
+            return command.Run(parsed.GetValue(prune), parsed.GetValue(program));
+        });
         return verb;
     }
 

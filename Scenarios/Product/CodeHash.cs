@@ -48,7 +48,9 @@ internal static class CodeHash
         hash.AppendData(tables);
         foreach (MethodDefinitionHandle method in metadata.MethodDefinitions)
         {
-            if (metadata.GetMethodDefinition(method).RelativeVirtualAddress is not (> 0 and var address)) continue;
+            int address = metadata.GetMethodDefinition(method).RelativeVirtualAddress;
+            bool hasBody = address > 0;
+            if (!hasBody) continue;
             hash.AppendData(image.GetSectionData(address).GetContent(0, image.GetMethodBody(address).Size).AsSpan());
         }
 

@@ -8,7 +8,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>Creates a registered procedure with its settings, and gives up its code if that does not return.</summary>
+/// <summary>Creates a user's upgrade procedure with its settings, and abandons the run if the procedure's code does not return.</summary>
 internal sealed partial class ProcedureHost : IProcedureHost
 {
     /// <summary>How long in wall time the code may run at one simulated instant.</summary>
@@ -73,20 +73,23 @@ internal sealed partial class ProcedureHost : IProcedureHost
         ? $"{frame.Groups["file"].Value}, line {frame.Groups["line"].Value}"
         : null;
 
-    /// <remarks>The run has its own thread, which is left spinning if the code loops: aborting a thread can hang the
-    /// runtime. The watchdog counts its own looks, so the time for which the process is suspended does not count.
-    /// </remarks>
+    /// <remarks>The run has its own thread, which is left spinning if the code loops: aborting a thread can hang the runtime. The watchdog counts its own checks, so the time for which the process is suspended does not count.</remarks>
     private static T Watch<T>(Func<T> run, ProcedureCalls calls, CancellationToken cancel)
     {
         Task<T> task = Task.Factory.StartNew(
             run, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-        (object? call, int looks) = (null, 0);
+        ProcedureCall? previous = null;
+        int checksInSameCall = 0;
         while (Task.WaitAny([task], 1_000 / LooksPerSecond, CancellationToken.None) < 0)
         {
             ProcedureCall? current = calls.Current;
-            (call, looks) = (current, current is not null && ReferenceEquals(current, call) ? looks + 1 : 0);
-            bool isEndless = looks >= MaxSeconds * LooksPerSecond && !Debugger.IsAttached;
-            if (!isEndless && (looks == 0 || !cancel.IsCancellationRequested)) continue;
+            bool isSameCall = current is not null && ReferenceEquals(current, previous);
+            checksInSameCall = isSameCall ? checksInSameCall + 1 : 0;
+            previous = current;
+            bool isEndless = checksInSameCall >= MaxSeconds * LooksPerSecond && !Debugger.IsAttached;
+            // Outside a user's code, the run notices a cancellation itself.
+            bool isCancelledInCall = isSameCall && cancel.IsCancellationRequested;
+            if (!isEndless && !isCancelledInCall) continue;
             calls.IsAbandoned = true;
             cancel.ThrowIfCancellationRequested();
             throw current!.Error(FormattableString.Invariant($"it ran for {MaxSeconds} s while no simulated time ")
@@ -96,6 +99,7 @@ internal sealed partial class ProcedureHost : IProcedureHost
         return task.GetAwaiter().GetResult();
     }
 
+    /// <summary>Matches a stack frame outside FlowSim, SimSharp and .NET that has a file and line.</summary>
     [GeneratedRegex(@"^\s*at (?!FlowSim\.(Upgrades|Scenarios|Kernel)\.|SimSharp\.|System\.).* in .*[/\\]"
         + @"(?<file>[^/\\]+):line (?<line>\d+)", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1_000)]
     private static partial Regex UserFrame();

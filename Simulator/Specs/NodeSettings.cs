@@ -8,6 +8,8 @@ namespace FlowSim.Specs;
 internal sealed class NodeSettings(RunSpec spec)
 {
     private readonly int?[] images = new int?[spec.Nodes.Count];
+
+    /// <summary>Per node, the values that its current process was given, oldest first; null for none.</summary>
     private readonly List<(SimTime At, LiveValue Value)>?[] changes = new List<(SimTime, LiveValue)>?[spec.Nodes.Count];
 
     public void On(int node, Notice notice, SimTime at)
@@ -40,7 +42,7 @@ internal sealed class NodeSettings(RunSpec spec)
     /// <summary>A node's pipeline settings without live changes.</summary>
     public PipelineSpec SwitchesOf(int node) => spec.Pipeline!.ForNode(node, spec.Upgrade?.Images[ImageOf(node)].Name);
 
-    /// <summary>The approvals that a node's process requires of a result whose collector dates from a time.</summary>
+    /// <summary>The number of approvals that a node required at the given time. A result keeps the number that applied when the node began to collect its approvals.</summary>
     public int ApprovalsAt(int node, SimTime at)
     {
         int required = SwitchesOf(node).Sealing.RequiredApprovals;
@@ -52,11 +54,11 @@ internal sealed class NodeSettings(RunSpec spec)
         return required;
     }
 
-    /// <summary>The fewest approvals that a node's process has required at a time or later.</summary>
+    /// <summary>The lowest number of approvals that a node's process has required at or after the given time.</summary>
     public int MinApprovalsSince(int node, SimTime at) => (changes[node] ?? [])
         .Where(change => change.At > at).Select(change => change.At).Append(at).Min(time => ApprovalsAt(node, time));
 
-    /// <summary>Whether a node has a value now.</summary>
+    /// <summary>Whether a node's current setting equals the given value, so that applying it would change nothing.</summary>
     public bool Has(int node, LiveValue value)
     {
         if (value.IsCruiseControl) return CruiseControlOf(node).With(value) == CruiseControlOf(node);
@@ -64,8 +66,12 @@ internal sealed class NodeSettings(RunSpec spec)
         return ApprovalsAt(node, SimTime.Never) == value.Value;
     }
 
-    private int ImageOf(int node) =>
-        images[node] ?? (node < spec.Upgrade?.Initial.Count ? spec.Upgrade.Initial[node] : 0);
+    /// <summary>The index of the image that a node last started, or else of its initial image.</summary>
+    private int ImageOf(int node)
+    {
+        if (images[node] is { } image) return image;
+        return node < spec.Upgrade?.Initial.Count ? spec.Upgrade.Initial[node] : 0;
+    }
 
     private void Add(int node, SimTime at, LiveValue value) => (changes[node] ??= []).Add((at, value));
 }

@@ -31,7 +31,7 @@ internal sealed record PipelineSpec
     /// all.</summary>
     public NodeSet? EmergencySealers { get; init; }
 
-    /// <summary>The nodes with switches of their own; the first matching entry applies.</summary>
+    /// <summary>The nodes whose settings differ from these run-wide ones; the first matching entry applies.</summary>
     internal IReadOnlyList<NodeSwitches> OfNodes { get; init; } = [];
 
     /// <summary>Whether any consensus node with these settings has emergency sealing.</summary>
@@ -52,7 +52,7 @@ internal sealed record PipelineSpec
     /// <summary>Whether the run-wide settings, or those of any node, meet a test.</summary>
     internal bool Anywhere(Func<PipelineSpec, bool> test) => test(this) || OfNodes.Any(switches => test(switches.Spec));
 
-    /// <summary>The time that a started execution node needs to load or reach its state.</summary>
+    /// <summary>The distribution of the time that a starting execution node needs to load its state, or to connect to the ledger service that holds it.</summary>
     internal Quantiles LoadTime(ProcessingSpec work) =>
         Execution.Ledger == LedgerPlace.InProcess ? work.LoadState : work.ReachLedger;
 

@@ -36,7 +36,7 @@ internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
             Ledger? longest = null;
             for (int node = 0; node < nodes; node++)
             {
-                if (chainOf(node) is { } chain && !(chain.Height <= longest?.Height)) longest = chain;
+                if (chainOf(node) is { } chain && (longest is null || chain.Height > longest.Height)) longest = chain;
             }
 
             return longest;
@@ -45,22 +45,21 @@ internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
 
     /// <summary>Whether a finalized receipt from one of the selected nodes conflicts with another receipt for the same
     /// block.</summary>
-    /// <param name="predicate">Selects the nodes.</param>
     /// <param name="from">The first height to search.</param>
     public bool Contradicts(Predicate<int> predicate, Height from)
     {
         Ledger? chain = Longest;
-        Dictionary<BlockId, (ResultId Result, bool IsTheirs)> signed = [];
+        Dictionary<BlockId, (ResultId Result, bool HasSelectedSigner)> signed = [];
         for (Height height = from; height <= chain?.Height; height = height.Next)
         {
             if (chain.At(height)?.Block.Payload is not Payload.Main payload) continue;
             foreach (ExecutionReceipt receipt in payload.Receipts)
             {
                 bool isTheirs = predicate(receipt.Executor.Index);
-                (ResultId Result, bool IsTheirs) first =
+                (ResultId Result, bool HasSelectedSigner) first =
                     signed.GetValueOrDefault(receipt.Result.BlockId, (receipt.Result.Id, isTheirs));
-                if (first.Result != receipt.Result.Id && (isTheirs || first.IsTheirs)) return true;
-                signed[receipt.Result.BlockId] = (first.Result, first.IsTheirs || isTheirs);
+                if (first.Result != receipt.Result.Id && (isTheirs || first.HasSelectedSigner)) return true;
+                signed[receipt.Result.BlockId] = (first.Result, first.HasSelectedSigner || isTheirs);
             }
         }
 

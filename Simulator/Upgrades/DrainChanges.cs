@@ -20,25 +20,31 @@ internal interface IAdminPort
 internal sealed class DrainChanges(
     OperatorContext context, Drain drain, Func<int, IExecutionDatabase?> databaseOf, Action<int> stopSet)
 {
-    /// <summary>Tells the reaction times to changes from those to incidents.</summary>
+    /// <summary>An offset that keeps the random keys of these reaction times apart from those of incidents.</summary>
     private const int FirstRandomKey = 1 << 20;
 
     /// <summary>The beacons that are not sealed yet, with the heights of the blocks that emitted them.</summary>
-    private readonly List<(ServiceEvent.VersionBeacon Beacon, Height In)> unsealed = [];
+    private readonly List<(ServiceEvent.VersionBeacon Beacon, Height EmittedAt)> unsealed = [];
 
     private readonly List<Job> jobs = [];
     private int changes;
+
+    /// <summary>The height of the block that emitted the beacon with the latest announced change.</summary>
     private Height changedIn;
 
-    /// <summary>The node that restarted last, and the height at which it counts as back.</summary>
+    /// <summary>The node that restarted last, and the height that it must execute before the next one restarts.</summary>
     private (int Node, Height Until)? restarted;
 
+    /// <summary>What an operator does about a change: send the node a new stop, restart it, or miss the news until the node stops.</summary>
     private enum Reaction : byte { Resend, Restart, Miss }
 
     /// <summary>The first height under the new rules, as last sealed.</summary>
     public Height Height { get; private set; } = drain.Boundary.Height;
 
     public bool IsCancelled { get; private set; }
+
+    /// <summary>The boundary's height; null once it is deleted.</summary>
+    private Height? ActiveHeight => IsCancelled ? null : Height;
 
     public void Emitted(ServiceEvent.VersionBeacon beacon, Height block)
     {
@@ -51,12 +57,13 @@ internal sealed class DrainChanges(
     /// <param name="nodes">The execution nodes that take part.</param>
     public void Look(SimTime now, IEnumerable<int> nodes)
     {
-        if (unsealed.FindLastIndex(entry => entry.In <= context.Chain.Sealed) is >= 0 and var last)
+        int newestSealed = unsealed.FindLastIndex(entry => entry.EmittedAt <= context.Chain.Sealed);
+        if (newestSealed >= 0)
         {
-            (ServiceEvent.VersionBeacon beacon, Height block) = unsealed[last];
-            unsealed.RemoveRange(0, last + 1);
-            if (drain.HeightIn(beacon) is var height && height != (IsCancelled ? null : Height))
-                Announce(now, height, block, nodes);
+            (ServiceEvent.VersionBeacon beacon, Height block) = unsealed[newestSealed];
+            unsealed.RemoveRange(0, newestSealed + 1);
+            Height? height = drain.HeightIn(beacon);
+            if (height != ActiveHeight) Announce(now, height, block, nodes);
         }
 
         jobs.RemoveAll(job => Advance(now, job));
@@ -66,7 +73,7 @@ internal sealed class DrainChanges(
     {
         (Height, IsCancelled, changedIn) = (height ?? Height, height is null, block);
         changes++;
-        Report(now, IsCancelled ? DrainStep.Cancelled : DrainStep.Moved, 0);
+        Report(now, IsCancelled ? DrainStep.Cancelled : DrainStep.Moved, node: 0);
         jobs.Clear();
         foreach ((int place, int node) in nodes.Reverse().Index())
         {
@@ -81,7 +88,7 @@ internal sealed class DrainChanges(
         return place < drain.RestartsOnChange + drain.MissedChanges ? Reaction.Miss : Reaction.Resend;
     }
 
-    /// <returns>Whether the operator has nothing more to do.</returns>
+    /// <summary>Lets an operator react, if that is due. Returns whether the operator has nothing more to do.</summary>
     private bool Advance(SimTime now, Job job)
     {
         if (!context.Restarts.IsUp(job.Node) || context.AdminPorts[job.Node] is not { } port) return false;
@@ -95,7 +102,9 @@ internal sealed class DrainChanges(
         }
 
         if (job.Reaction is not Reaction.Restart) return Resend(now, job.Node, port);
-        if (restarted is var (previous, until) && !(databaseOf(previous)?.LastExecuted >= until)) return false;
+        bool isPreviousCatchingUp =
+            restarted is var (previous, until) && !(databaseOf(previous)?.LastExecuted >= until);
+        if (isPreviousCatchingUp) return false;
         Restart(now, job.Node);
         return true;
     }
@@ -104,14 +113,17 @@ internal sealed class DrainChanges(
     private bool HasStoppedTooEarly(int node, StopControl control) => (control.IsStopped || control.Boundary.IsFixed)
         && (IsCancelled || (control.Boundary.BeforeHeight ?? databaseOf(node)?.LastExecuted.Next) < Height);
 
-    /// <summary>A beacon's stop yields only to a lower manual one, which any manual one then replaces.</summary>
-    /// <returns>False until the node has logged the change.</returns>
+    /// <summary>Moves a node's manual stop to the new height, or out of reach if the boundary was deleted.</summary>
+    /// <returns>False if the operator must try again, because the node has not logged the change yet.</returns>
     private bool Resend(SimTime now, int node, IAdminPort port)
     {
-        if (!(port.LoggedBeacon?.SealHeight > changedIn)
-            || drain.HeightIn(port.LoggedBeacon.Beacon) != (IsCancelled ? null : Height)) return false;
+        bool hasLoggedChange = port.LoggedBeacon?.SealHeight > changedIn
+            && drain.HeightIn(port.LoggedBeacon.Beacon) == ActiveHeight;
+        if (!hasLoggedChange) return false;
         Height stop = IsCancelled ? Drain.Never : Height;
-        if (!port.TryStopAt(stop) && !(port.TryStopAt(new Height(stop.Value - 1)) && port.TryStopAt(stop))) return true;
+        // A beacon's stop can be replaced only by a lower manual stop, but a manual stop by any other. So if the node refuses, the operator first sets a stop one block lower.
+        bool isAccepted = port.TryStopAt(stop) || (port.TryStopAt(new Height(stop.Value - 1)) && port.TryStopAt(stop));
+        if (!isAccepted) return true;
         stopSet(node);
         Report(now, IsCancelled ? DrainStep.StopLifted : DrainStep.StopResent, node);
         return true;

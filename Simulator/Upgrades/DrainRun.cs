@@ -1,6 +1,6 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Carries out a <see cref="Drain"/>.</summary>
+/// <summary>Carries out a <see cref="Drain"/>, in three phases. Execution nodes stop at the boundary, and operators wait for the last old block's seal. Then they upgrade the verification nodes within a window. Last, they upgrade the execution nodes. If governance has not announced the boundary by the end of the first phase, they call the drain off.</summary>
 /// <remarks>Operators see the finalized and sealed heights, the version beacons and their own node's executed height,
 /// and tell each other when a verification node is down or upgraded. Nodes on an older release than the first image
 /// take no part. A runbook's repair suspends the drain.</remarks>
@@ -26,20 +26,26 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private ulong newestBeacon;
     private bool haveHazardsStruck;
+
+    /// <summary>Whether an execution node started the release before it had executed all old blocks.</summary>
     private bool hasEarlyExecutor;
+
     private Height lastSealed;
     private SimTime stalledSince;
     private SimTime graceEnd;
+
+    /// <summary>When operators stop waiting in the current phase.</summary>
     private SimTime deadline = SimTime.Never;
 
     private enum Phase : byte { AwaitingSeal, AwaitingVerifiers, Upgrading, CalledOff }
 
-    /// <summary>Until when operators keep execution stopped, or a node down, as far as is known yet.</summary>
+    /// <summary>Until when operators keep execution stopped or a node down, as far as is known yet.</summary>
     public SimTime BusyUntil { get; private set; }
 
     /// <summary>Whether sealing stalls as planned, so that operators silence its alert.</summary>
     public bool IsStallPlanned => phase == Phase.AwaitingVerifiers && lastSealed.Next >= Height;
 
+    /// <summary>Follows governance's changes to the boundary, which it may move or delete.</summary>
     public DrainChanges Changes =>
         field ??= new DrainChanges(context, drain, databaseOf, node => executors[node].HasStop = true);
 
@@ -47,7 +53,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private Release Release => context.Spec.Releases[0];
 
-    public void Begin() => context.Attend(SimTime.Zero + Interval, 0, Look);
+    public void Begin() => context.Attend(SimTime.Zero + Interval, node: 0, Look);
 
     public void On(Notice notice)
     {
@@ -90,6 +96,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         return true;
     }
 
+    /// <summary>What happens to a starting execution node's stop: the node is started paused, is given the manual stop, or has lost it. Null if none of these applies.</summary>
     private DrainStep? StepAtStart(int node)
     {
         if (phase > Phase.AwaitingVerifiers || context.Nodes[node].Role != Role.Execution || !IsOld(node)) return null;
@@ -103,8 +110,8 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     {
         if (!haveHazardsStruck && context.Chain.Sealed >= announcedIn) LoseStops(now);
         if (phase == Phase.AwaitingSeal) Changes.Look(now, Old(Role.Execution).Where(TakesPart).Where(IsPresent));
-        if (!Changes.IsCancelled && context.Chain.Final >= Height && now >= Release.At
-            && runbook?.IsRepairing(now) != true)
+        bool isUpgradeDue = !Changes.IsCancelled && context.Chain.Final >= Height && now >= Release.At;
+        if (isUpgradeDue && runbook?.IsRepairing(now) != true)
         {
             if (phase == Phase.AwaitingSeal) AwaitSeal(now);
             RestartVerifiers(now);
@@ -112,15 +119,17 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
             if (phase == Phase.Upgrading) UpgradeExecution(now);
         }
 
-        if (phase < Phase.Upgrading || verifiers.Count > 0 || (phase == Phase.Upgrading && Waiting().Any()))
-            context.Attend(now + Interval, 0, Look);
+        bool hasWorkLeft =
+            phase < Phase.Upgrading || verifiers.Count > 0 || (phase == Phase.Upgrading && Waiting().Any());
+        if (hasWorkLeft) context.Attend(now + Interval, node: 0, Look);
     }
 
+    /// <summary>Crashes and restarts the execution nodes that the scenario makes lose their manual stop.</summary>
     private void LoseStops(SimTime now)
     {
         haveHazardsStruck = true;
-        foreach ((int place, int node) in Old(Role.Execution).Where(TakesPart).Where(IsPresent).Reverse()
-            .Take(drain.AutoUpgrades + drain.LostStops).Index())
+        IEnumerable<int> candidates = Old(Role.Execution).Where(TakesPart).Where(IsPresent).Reverse();
+        foreach ((int place, int node) in candidates.Take(drain.AutoUpgrades + drain.LostStops).Index())
         {
             executors[node].IsAutomatic = place < drain.AutoUpgrades;
             if (!context.Restarts.IsUp(node)) continue;
@@ -129,14 +138,13 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         }
     }
 
-    /// <summary>The deadline runs only while the wait holds up an execution node, and no incident is open. Giving up on
-    /// a backlog would not resume execution any sooner.</summary>
+    /// <summary>Waits for the last old block's seal, or for the deadline. The deadline runs only while an execution node waits at the boundary, sealing stalls and no incident is open: while there is a backlog, acting sooner would not resume execution any sooner.</summary>
     private void AwaitSeal(SimTime now)
     {
         bool holdsUp = Waiting().Any(IsAtHeight);
         if (!holdsUp || context.Chain.Sealed != lastSealed) stalledSince = now;
-        // A wait that cannot succeed does not extend the run. With a runbook, its repairs decide that.
-        if (holdsUp && !(runbook?.HasGivenUp ?? context.Lasting?.PreventSeals(now, stalledSince) ?? false)) Busy(now);
+        // A wait that cannot succeed does not extend the run.
+        if (holdsUp && !IsSealHopeless(now)) Busy(now);
         if (!holdsUp || deadline == SimTime.Never || context.Chain.Sealed != lastSealed || runbook?.IsOpen == true)
             (lastSealed, deadline) = (context.Chain.Sealed, now + drain.Deadline);
         bool isSealed = lastSealed.Next >= Height;
@@ -145,18 +153,24 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         else OpenWindow(now, isSealed ? DrainStep.Sealed : DrainStep.SealOverdue);
     }
 
+    /// <summary>Whether the runbook has given up or, without one, whether faults that never end prevent seals.</summary>
+    private bool IsSealHopeless(SimTime now) =>
+        runbook?.HasGivenUp ?? context.Lasting?.PreventSeals(now, stalledSince) ?? false;
+
+    /// <summary>Draws the time at which each verification node is stopped for its upgrade.</summary>
     private void OpenWindow(SimTime now, DrainStep why)
     {
         Report(now, why);
         (phase, graceEnd) = (Phase.AwaitingVerifiers, now + drain.Window + drain.Grace);
         deadline = now + drain.LongestWait;
-        (KeyedRandom.Purpose turns, ulong[] keys) = (random.For("turn in a drain"), NodeSpec.Keys(context.Nodes));
+        KeyedRandom.Purpose turns = random.For("turn in a drain");
+        ulong[] keys = NodeSpec.Keys(context.Nodes);
         foreach ((int place, int node) in Old(Role.Verification).Where(TakesPart).Reverse().Index())
         {
-            SimTime due = now
-                + new SimDuration(KeyedRandom.Below(turns.Draw(keys[node]), drain.Window.Nanoseconds + 1));
-            verifiers.Add((node, place < drain.Absent ? due + drain.AbsentFor : due,
-                context.Actions.Open(node, new OperatorAction(ActionKind.Release))));
+            long offsetNanoseconds = KeyedRandom.Below(turns.Draw(keys[node]), drain.Window.Nanoseconds + 1);
+            SimTime due = now + new SimDuration(offsetNanoseconds);
+            if (place < drain.Absent) due += drain.AbsentFor;
+            verifiers.Add((node, due, context.Actions.Open(node, new OperatorAction(ActionKind.Release))));
         }
     }
 
@@ -177,22 +191,25 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         bool IsDue(int node, SimTime due) => (due <= now && IsPresent(node)) || !IsOld(node);
     }
 
+    /// <summary>Waits for the verification nodes that are not upgraded yet: until the deadline if they could halt sealing, or else until the grace period ends.</summary>
     private void AwaitVerifiers(SimTime now)
     {
         int[] old = [.. verifiers.Select(verifier => verifier.Node),
             .. Old(Role.Verification).Where(node => !TakesPart(node))];
-        bool couldHalt = old.Length > 0 && NodesOf(Role.Verification).Count(node =>
-            context.Nodes[node].Weight > 0 && (IsOld(node) || !context.Restarts.IsUp(node))) > tolerated();
+        bool couldHalt = old.Length > 0 && NodesOf(Role.Verification).Count(CannotApproveNewChunks) > tolerated();
         Busy(now);
-        if (couldHalt ? now < deadline : verifiers.Count > 0 && now < graceEnd) return;
+        bool keepsWaiting = couldHalt ? now < deadline : verifiers.Count > 0 && now < graceEnd;
+        if (keepsWaiting) return;
         phase = Phase.Upgrading;
         if (old.Length == 0) Report(now, DrainStep.VerifiersDown);
         foreach (int node in old) Report(now, DrainStep.VerifierOverdue, node);
         if (couldHalt || NodesOf(Role.Execution).Any(IsPastHeight)) SealUnverified(now);
+
+        bool CannotApproveNewChunks(int node) =>
+            context.Nodes[node].Weight > 0 && (IsOld(node) || !context.Restarts.IsUp(node));
     }
 
-    /// <summary>The fallback once old verifiers meet new chunks. It could seal an incorrect result unless the old
-    /// blocks are sealed, and every execution node ran the right version for them.</summary>
+    /// <summary>Turns on emergency sealing, because old verifiers will meet new chunks. That could seal an incorrect result, so it is done only if the old blocks are sealed and every execution node ran the right version for them.</summary>
     private void SealUnverified(SimTime now)
     {
         if (context.Chain.Sealed.Next < Height || hasEarlyExecutor || !Old(Role.Execution).All(TakesPart)) return;
@@ -218,7 +235,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         }
     }
 
-    /// <summary>A stop that has taken effect cannot be lifted, so the nodes restart.</summary>
+    /// <summary>Abandons the drain. A stop that has taken effect cannot be lifted, so the execution nodes restart.</summary>
     private void CallOff(SimTime now)
     {
         phase = Phase.CalledOff;
@@ -241,6 +258,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private bool IsOld(int node) => !IsNew(context.Installations.ImageOf(node));
 
+    /// <summary>False for a node on an older release than the run's first image.</summary>
     private bool TakesPart(int node) =>
         context.Installations.ImageOf(node).Version?.CompareTo(context.Spec.Images[0].Version) >= 0;
 

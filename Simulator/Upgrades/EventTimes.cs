@@ -18,14 +18,13 @@ internal sealed class EventTimes
     public static EventTimes OfRestores(SimDuration mean) => new("time between restores", mean);
 
     /// <summary>When a node's next event is due.</summary>
-    /// <param name="node">The node's key.</param>
     /// <param name="last">When its previous event ended, or the start of the run.</param>
-    /// <param name="count">The number of its earlier events.</param>
     public SimTime Next(KeyedRandom random, ulong node, SimTime last, ulong count) =>
         After(last, DrawsUnder(random).Draw(node, count));
 
     /// <summary>A seed's random stream, which is keyed by node and count.</summary>
     public KeyedRandom.Purpose DrawsUnder(KeyedRandom random) => random.For(purpose);
 
+    /// <summary>The time of the next event, given the uniform random number that selects the gap.</summary>
     public SimTime After(SimTime last, ulong draw) => last + new SimDuration(long.Max(1, gap.Value(draw)));
 }

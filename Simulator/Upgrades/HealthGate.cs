@@ -6,7 +6,7 @@ internal enum GateCheck : byte
     /// <summary>The chain's receipts and sealing lag, and the upgraded verifiers' chunk faults.</summary>
     Health,
 
-    /// <summary>Nothing else.</summary>
+    /// <summary>Only upgraded nodes that have exited or stay offline.</summary>
     Exit,
 
     /// <summary>As <see cref="Health"/>, and each upgraded execution node's own result.</summary>
@@ -19,7 +19,6 @@ internal enum GateCheck : byte
 /// engine/execution/provider), and its later ones extend a result that no block has. Its own check compares only the
 /// state (engine/execution/checker). The admin command <c>read-results</c> returns its own result, whose ID covers the
 /// events and all earlier results.</remarks>
-/// <param name="faultsOf">How many chunk faults a verification node has reported.</param>
 internal sealed class HealthGate(OperatorContext context, GateCheck check, Func<int, int> faultsOf)
 {
     /// <summary>The upgraded nodes, with the chunk faults that each had reported before.</summary>
@@ -36,7 +35,6 @@ internal sealed class HealthGate(OperatorContext context, GateCheck check, Func<
     /// <summary>Whether an upgraded node has exited by itself.</summary>
     public bool HasEnded => ended.Count > 0;
 
-    /// <summary>Records a node's upgrade.</summary>
     public void Changed(int node)
     {
         changed[node] = faultsOf(node);
@@ -60,7 +58,7 @@ internal sealed class HealthGate(OperatorContext context, GateCheck check, Func<
         _ => throw new InvalidOperationException(),
     };
 
-    /// <summary>Compares the nodes that have caught up, and have executed a sealed block since their upgrade.</summary>
+    /// <summary>Compares each upgraded execution node's own result with the seal, once the node has caught up and has executed a sealed block since its upgrade.</summary>
     /// <returns>Whether every upgraded execution node has matched a seal.</returns>
     public bool CompareResults()
     {

@@ -1,7 +1,6 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Governance schedules a version only once every rollout has finished, and their gates pass a last check.
-/// </summary>
+/// <summary>Holds back governance's transaction that schedules a new version, until every rollout has finished and passed a last health check. The transaction is never sent if a rollout is stopped or withdrawn, or if the runbook calls the upgrade off.</summary>
 /// <param name="plan">The plan of the recovery runbook; null without one.</param>
 /// <param name="send">Submits the transaction.</param>
 internal sealed class HeldActivation(
@@ -18,10 +17,11 @@ internal sealed class HeldActivation(
     private bool HaveAllFinished =>
         Rollouts.All(run => run.IsFinished) && context.Pause.Procedures.All(run => run.IsFinished);
 
+    /// <summary>Starts polling at the time for which the transaction was planned. Polls wait while rollouts are paused.</summary>
     public void Begin(SimTime earliest)
     {
         plan?.Hold(call, isHeld: true);
-        context.Pause.Attend(earliest, 0, Look);
+        context.Pause.Attend(earliest, node: 0, Look);
     }
 
     private void Look(SimTime now)
@@ -29,7 +29,7 @@ internal sealed class HeldActivation(
         if (IsStopped) return;
         if (!HaveAllFinished)
         {
-            context.Pause.Attend(now + LookInterval, 0, Look);
+            context.Pause.Attend(now + LookInterval, node: 0, Look);
             return;
         }
 

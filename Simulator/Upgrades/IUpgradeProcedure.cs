@@ -33,7 +33,7 @@ internal interface IProcedureHost
 {
     IUpgradeProcedure Create(IReadOnlyList<ProcedureSetting> settings);
 
-    /// <summary>Does a run, and gives it up if a call of the user's code does not return.</summary>
+    /// <summary>Executes a run under a watchdog, which abandons it if a call of the user's code does not return.</summary>
     /// <exception cref="RuleException">A call did not return in time.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     T Supervise<T>(Func<T> run, ProcedureCalls calls, CancellationToken cancel);
@@ -51,7 +51,7 @@ internal sealed class ProcedureCalls
     /// <summary>The call that has not returned yet; null for none.</summary>
     public ProcedureCall? Current { get => current; set => current = value; }
 
-    /// <summary>Whether the run was given up, so that it must end if the call returns after all.</summary>
+    /// <summary>Whether the watchdog abandoned the run, so that it must end if the call returns after all.</summary>
     public bool IsAbandoned { get => isAbandoned; set => isAbandoned = value; }
 }
 

@@ -13,19 +13,20 @@ internal interface IExecutionDatabase
     bool ContradictsSeal { get; }
 }
 
-/// <summary>Finds the cause of an incident from the chain, the logs and the nodes' databases.</summary>
+/// <summary>Finds the cause of an incident from the chain, the logs and the nodes' databases, as operators who follow the runbook would. An upgrade leads from the previous version (image 0) to the release.</summary>
 /// <param name="databaseOf">An execution node's database; null until it has one.</param>
 internal sealed class IncidentDiagnosis(
     OperatorContext context, VersionPlan plan, NodeLogs logs, Func<int, IExecutionDatabase?> databaseOf)
 {
-    /// <summary>Operators resort to a spork after <c>FruitlessRepairs</c> repairs without a new seal, or after
-    /// <c>MostRepairs</c> repairs of outages in total.</summary>
+    /// <summary>Operators resort to a spork after <see cref="FruitlessRepairs"/> repairs without a new seal, or after <see cref="MaxRepairs"/> repairs of outages in total.</summary>
     private const int FruitlessRepairs = 2, MaxRepairs = 6;
 
     private readonly RollBackDiagnosis rollBack = new(context, logs);
     private Height stalledAt;
     private int fruitless;
     private int repairs;
+
+    /// <summary>Whether the spork is still available as a last resort: a run has at most one.</summary>
     private bool maySpork = context.Spec.Strategy.Spork is null;
 
     /// <summary>The nodes whose logs are read and that can be repaired: all but those of late operators.</summary>
@@ -55,21 +56,22 @@ internal sealed class IncidentDiagnosis(
         IncidentCause cause = Examine(isDown);
         IsOutOfRemedies = isDown;
         // A spork would help neither a faulty release, which needs its fix, nor nodes that cannot start.
-        if (!isDown || cause is IncidentCause.FaultyRelease
-            || (cause is IncidentCause.OfflineNodes && Offline().Any(node => !context.CanStart(node, now))))
-            return cause;
+        if (!isDown || cause is IncidentCause.FaultyRelease) return cause;
+        if (cause is IncidentCause.OfflineNodes && Offline().Any(node => !context.CanStart(node, now))) return cause;
+
         IsOutOfRemedies = !maySpork;
-        (fruitless, stalledAt) = (context.Chain.Sealed == stalledAt ? fruitless + 1 : 1, context.Chain.Sealed);
-        if (!maySpork || (fruitless <= FruitlessRepairs && ++repairs <= MaxRepairs)) return cause;
+        fruitless = context.Chain.Sealed == stalledAt ? fruitless + 1 : 1;
+        stalledAt = context.Chain.Sealed;
+        if (!maySpork) return cause;
+        if (fruitless <= FruitlessRepairs && ++repairs <= MaxRepairs) return cause;
         maySpork = false;
         return IncidentCause.RepairFailed;
     }
 
-    /// <inheritdoc cref="RollBackDiagnosis.IsNeeded"/>
+    /// <summary>Whether an execution node has failed, contradicts a seal, or executed unsealed blocks with a wrong version.</summary>
     public bool NeedsRollBack(int node) => rollBack.IsNeeded(node);
 
-    /// <summary>Whether an execution node needs a rollback, or executed unsealed blocks with a version that operators
-    /// have given up.</summary>
+    /// <summary>Whether an execution node needs a rollback, or executed unsealed blocks with a version that operators have abandoned: a withdrawn release, or a previous version that is faulty or that they force all nodes to leave.</summary>
     public bool IsSuspect(int node) => rollBack.IsNeededWithout(node, image => plan.KindOf(image) switch
     {
         ImageKind.Release => plan.IsWithdrawn,
@@ -106,9 +108,8 @@ internal sealed class IncidentDiagnosis(
         if (IsReleaseFaulty(isRefused)) return IncidentCause.FaultyRelease;
         if (!isDown) return IncidentCause.DivergedNode;
         if (HasFork || NodesOf(Role.Execution).Any(IsSuspect)) return IncidentCause.WrongVersion;
-        return isRefused ? IncidentCause.RefusingVerifiers
-            : Offline().Any() ? IncidentCause.OfflineNodes
-            : IncidentCause.Unknown;
+        if (isRefused) return IncidentCause.RefusingVerifiers;
+        return Offline().Any() ? IncidentCause.OfflineNodes : IncidentCause.Unknown;
     }
 
     /// <summary>Whether the release is diagnosed as faulty. A rolling upgrade that changes results cannot be reverted
@@ -116,14 +117,19 @@ internal sealed class IncidentDiagnosis(
     private bool IsReleaseFaulty(bool isRefused)
     {
         if (NodesOf(Role.Execution).Concat(NodesOf(Role.Verification)).Any(RunsFaultyPrevious)) return true;
-        if (!plan.IsRolling && context.Spec.Runbook!.Fix is null) return false;
-        if (plan.IsWithdrawn)
-            return All.Any(node => context.Nodes[node].Role is Role.Execution or Role.Verification
-                && plan.KindOf(context.Installations.Running(node)) == ImageKind.Release);
-        if (logs.IsReleaseUnstable || !plan.IsRolling) return logs.IsReleaseUnstable || logs.DoesReleaseDiffer;
+        bool canReplaceRelease = plan.IsRolling || context.Spec.Runbook!.Fix is not null;
+        if (!canReplaceRelease) return false;
+        if (plan.IsWithdrawn) return All.Any(ExecutesChunksWithRelease);
+        if (logs.IsReleaseUnstable) return true;
+        if (!plan.IsRolling) return logs.DoesReleaseDiffer;
         if (plan.IsForced || !(HasFailedNodes || isRefused)) return false;
-        plan.IsForced = !NodesOf(Role.Execution).Any(node => Matches(node) && NextOf(node) > context.Chain.Sealed
+
+        bool canRevert = NodesOf(Role.Execution).Any(node => Matches(node) && NextOf(node) > context.Chain.Sealed
             && plan.KindOf(context.Installations.Running(node)) == ImageKind.Previous);
-        return !plan.IsForced;
+        plan.IsForced = !canRevert;
+        return canRevert;
     }
+
+    private bool ExecutesChunksWithRelease(int node) => context.Nodes[node].Role is Role.Execution or Role.Verification
+        && plan.KindOf(context.Installations.Running(node)) == ImageKind.Release;
 }

@@ -1,6 +1,6 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Detects incidents and starts their recovery.</summary>
+/// <summary>Detects incidents and starts their recovery. Operators poll the chain for stalls, and notice when a node fails. A recovery is either scripted (a <see cref="RecoveryPlan"/> with fixed steps, which this class carries out) or follows the runbook (<see cref="RunbookRun"/>).</summary>
 /// <remarks>
 /// After an alert, further alerts are suppressed for the usual repair time. That time assumes that operators are
 /// available. If the chain resumes before the diagnosis is complete, nothing is done. A spork is not an incident, and
@@ -47,15 +47,14 @@ internal sealed class Incidents
     /// <summary>The drain, whose planned stall is not an incident; null for none.</summary>
     public DrainRun? Drain { get; init; }
 
-    /// <summary>Whether operators are still to repair what they noticed. The runbook looks at every stuck node in time.
-    /// </summary>
+    /// <summary>Whether a repair is still to come. A runbook that has had no incident yet counts too, as it would attend to any stuck node in time.</summary>
     public bool IsRepairDue(SimTime now) =>
         runbook is null ? Array.Exists(watches, watch => now < watch.OpenUntil) : runbook.IsOpen || count == 0;
 
     public void Begin()
     {
         if (Array.Exists(watches, watch => watch.Plan.When != Alarm.NodeFailure))
-            context.Attend(SimTime.Zero + Interval, 0, Look);
+            context.Attend(SimTime.Zero + Interval, node: 0, Look);
     }
 
     /// <summary>Keeps the nodes' logs for scripted recoveries.</summary>
@@ -65,7 +64,6 @@ internal sealed class Incidents
         else logs.On(entry.Node.Index, entry.Notice);
     }
 
-    /// <summary>Handles a node's exit on a failure.</summary>
     public void Failed(SimTime now, int node)
     {
         if (isSeenTo[node]) return;
@@ -84,6 +82,7 @@ internal sealed class Incidents
         {
             if (watch.Plan.When == Alarm.NodeFailure) continue;
             Height reached = watch.Plan.When == Alarm.NoFinalBlock ? chain.Final : chain.Sealed;
+            // A planned stall raises no alert: that of a spork, of a drain, or of a user's procedure.
             if (now >= spork.Stop) watch.Since = SimTime.Max(watch.Since, spork.Back);
             if (watch.Plan.When == Alarm.NoSeal && Drain is { IsStallPlanned: true }) watch.Since = now;
             if (context.Pause.Procedures.Any(run => run.Silences(watch.Plan.When, now))) watch.Since = now;
@@ -95,10 +94,10 @@ internal sealed class Incidents
                 Open(now, watch, [.. Enumerable.Range(0, context.Nodes.Count)]);
         }
 
-        context.Attend(now + Interval, 0, Look);
+        context.Attend(now + Interval, node: 0, Look);
     }
 
-    /// <summary>Puts off a second alert for a stall of sealing, as its repair cannot have taken effect yet.</summary>
+    /// <summary>Postpones a second alert for the same stall of sealing while rolled-back nodes load their state, as the repair cannot have taken effect yet.</summary>
     private static void AwaitLoading(SimTime now, Watch watch)
     {
         if (watch.Plan.When != Alarm.NoSeal || watch.OpenUntil <= watch.Since) return;
@@ -112,15 +111,17 @@ internal sealed class Incidents
         bool wasOpen = operators.IsOpen;
         operators.Look(now, isStalled, watch.IsAlerted(now));
         if (wasOpen) watch.OpenUntil = now + watch.Plan.For;
-        if (operators.IsOpen || !(operators.HasNodeAlert(now) || (watch.IsAlerted(now) && now >= watch.OpenUntil)))
-            return;
+        if (operators.IsOpen) return;
+        bool hasAlert = operators.HasNodeAlert(now) || (watch.IsAlerted(now) && now >= watch.OpenUntil);
+        if (!hasAlert) return;
         operators.Open(now);
-        context.Attend(Alert(now, watch, 0).Known, 0, due => operators.Diagnose(due, watch.IsAlerted(due)));
+        (_, SimTime known) = Alert(now, watch, node: 0);
+        context.Attend(known, node: 0, due => operators.Diagnose(due, watch.IsAlerted(due)));
     }
 
     /// <summary>Reports a new incident and draws its diagnosis time.</summary>
     /// <returns>The incident's number, and when its diagnosis is complete.</returns>
-    private (int Incident, SimTime Known) Alert(SimTime now, Watch watch, int node)
+    private (int Incident, SimTime DiagnosedAt) Alert(SimTime now, Watch watch, int node)
     {
         int incident = count++;
         context.Report(now, node, new Notice.IncidentNoticed(incident));
@@ -134,7 +135,8 @@ internal sealed class Incidents
         OpenActions.Entry action = context.Actions.Open(nodes[0], new OperatorAction(ActionKind.Recovery, watch.Index));
         context.Attend(known, nodes[0], due =>
         {
-            if (watch.Since <= now)
+            bool isSameStall = watch.Since <= now;
+            if (isSameStall)
             {
                 action.Done();
                 foreach (int node in nodes) Assign(now, due, watch, node, incident);
@@ -160,7 +162,8 @@ internal sealed class Incidents
                 List<Duty> duties = left.FindAll(duty => duty.Step.After == after);
                 left.RemoveAll(duties.Contains);
                 if (left.Count == 0) isSeenTo[node] = false;
-                if (noticed >= spork.Stop || due < spork.Stop)
+                bool hasSporkIntervened = noticed < spork.Stop && due >= spork.Stop;
+                if (!hasSporkIntervened)
                 {
                     Act(due, node, duties, left);
                     return;

@@ -52,20 +52,21 @@ internal sealed class LateOperators(OperatorContext context, Lateness? late)
     {
         if (late is not { Nodes.Members.Length: > 0 }) return;
         if (late is { AfterHeight: null, AfterView: null }) CountFrom(late.After);
-        else context.Attend(SimTime.Zero + Interval, 0, Look);
+        else context.Attend(SimTime.Zero + Interval, node: 0, Look);
     }
 
-    /// <summary>Has a node's operator act now, or on returning.</summary>
+    /// <summary>Runs an operator's action now, or defers it until the node's late operator returns.</summary>
     public void WhenPresent(SimTime now, int node, Action<SimTime> act)
     {
         if (IsAbsent(node)) overdue.Add(act);
         else act(now);
     }
 
-    /// <summary>Has a node's operator respond to its exit now, or on returning if nothing else starts it.</summary>
+    /// <summary>Runs the operator's response to a node's exit now, or defers it until the late operator returns. A deferred response is dropped if something else has started the node by then.</summary>
     public void Exited(SimTime now, int node, StopCause cause, Action<SimTime> respond)
     {
-        if (cause == StopCause.Outdated && late is { AfterView: not null, Nodes.Members.Length: > 0 }) CountFrom(now);
+        bool isDelayTiedToView = late is { AfterView: not null, Nodes.Members.Length: > 0 };
+        if (cause == StopCause.Outdated && isDelayTiedToView) CountFrom(now);
         if (!IsAbsent(node))
         {
             respond(now);
@@ -79,7 +80,7 @@ internal sealed class LateOperators(OperatorContext context, Lateness? late)
     private void Look(SimTime now)
     {
         if (context.Chain.Final >= late!.AfterHeight || context.Chain.FinalView >= late.AfterView) CountFrom(now);
-        if (returnsAt == SimTime.Never) context.Attend(now + Interval, 0, Look);
+        if (returnsAt == SimTime.Never) context.Attend(now + Interval, node: 0, Look);
     }
 
     private void CountFrom(SimTime from)
@@ -87,7 +88,7 @@ internal sealed class LateOperators(OperatorContext context, Lateness? late)
         if (returnsAt != SimTime.Never) return;
         returnsAt = from + late!.By;
         BusyUntil = returnsAt + context.Delays.Allowance;
-        context.Attend(returnsAt, 0, Return);
+        context.Attend(returnsAt, node: 0, Return);
     }
 
     private void Return(SimTime now)

@@ -17,7 +17,7 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
     /// <summary>Whether nodes on the new release have crashed, or have disagreed with each other.</summary>
     public bool IsReleaseUnstable { get; private set; }
 
-    /// <summary>The same for nodes on the previous version.</summary>
+    /// <summary>Whether nodes on the previous version have crashed, or have disagreed with each other.</summary>
     public bool IsPreviousUnstable { get; private set; }
 
     /// <summary>Whether the release and the previous version have disagreed on a block that both may process.</summary>
@@ -114,9 +114,12 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
         signed.IsByRelease |= kind == ImageKind.Release;
         signed.IsByPrevious |= kind == ImageKind.Previous;
         if (byStart.TryAdd((result.BlockId, result.PreviousId), signed)) return;
-        if (byStart[(result.BlockId, result.PreviousId)] is var first && first != signed) Disagrees(kind, first);
+        // Another result for the same block and the same previous result means that two nodes disagree.
+        Signed first = byStart[(result.BlockId, result.PreviousId)];
+        if (first != signed) Disagrees(kind, first);
     }
 
+    /// <summary>Records that a node on the given kind of image disagrees with those that produced another result.</summary>
     private void Disagrees(ImageKind kind, Signed other)
     {
         IsReleaseUnstable |= kind == ImageKind.Release && other.IsByRelease;
@@ -156,7 +159,7 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
 
         public void Add(int image, Height executed) => Executed = lastByImage[image] = executed;
 
-        /// <summary>How far the node executed with some images; 0 if it ran none of them.</summary>
+        /// <summary>The last height that the node executed with any of the selected images; 0 if it ran none of them.</summary>
         public Height LastWith(Predicate<int> isAmong) =>
             lastByImage.Where(last => isAmong(last.Key)).Select(last => last.Value).DefaultIfEmpty().Max();
     }

@@ -4,6 +4,7 @@ namespace FlowSim.Upgrades;
 /// <param name="executedBy">The highest finalized height that a running execution node has executed; null while it
 /// loads its state.</param>
 /// <param name="lagsInCluster">Whether a node has yet to catch up with one of its clusters.</param>
+/// <param name="hasCaughtUp">A test's own judgement of whether a working node has caught up; null for the usual one.</param>
 internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restarts, ChainView chain,
     Func<int, Height?> executedBy, Func<int, bool> lagsInCluster, Func<int, bool>? hasCaughtUp)
 {
@@ -18,22 +19,22 @@ internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restart
     /// </summary>
     public bool HasCaughtUp(int node) => IsWorking(node) && (hasCaughtUp?.Invoke(node) ?? IsLevel(node));
 
-    /// <summary>Checks on the rolled-back nodes, and returns whether one is still loading its state.</summary>
+    /// <summary>Forgets the rolled-back nodes that work again, and returns whether another is still loading its state.</summary>
     public bool CheckReloading()
     {
         restarts.RolledBack.RemoveWhere(IsWorking);
         return restarts.RolledBack.Any(node => restarts.IsUp(node) && chain.HasRoot(node));
     }
 
-    private bool IsLevel(int node) => IsNear(chain.FinalOf(node), chain.Final)
-        && (nodes[node].Role != Role.Execution || IsNear(executedBy(node)!.Value, ExecutedWithout(node))
-            || nodes[node].HasLeft(chain.FinalState))
-        && !lagsInCluster(node);
+    private bool IsLevel(int node) =>
+        IsNear(chain.FinalOf(node), chain.Final) && !LagsInExecution(node) && !lagsInCluster(node);
+
+    private bool LagsInExecution(int node) => nodes[node].Role == Role.Execution
+        && !IsNear(executedBy(node)!.Value, ExecutedWithout(node)) && !nodes[node].HasLeft(chain.FinalState);
 
     private static bool IsNear(Height height, Height network) => height.Value + Tolerance >= network.Value;
 
-    /// <summary>How far the nodes that ran throughout a node's restart have executed, as execution may lag under load.
-    /// Without such nodes, it is the finalized height.</summary>
+    /// <summary>The highest height executed by the execution nodes that ran throughout a node's restart, or the finalized height if there are none. They are the yardstick because execution may lag behind finalization under load.</summary>
     private Height ExecutedWithout(int node) => Enumerable.Range(0, nodes.Count)
         .Where(other => other != node && nodes[other].Role == Role.Execution && IsWorking(other)
             && restarts.StartedAt(other) <= restarts.StoppedAt(node))

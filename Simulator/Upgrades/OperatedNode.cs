@@ -59,12 +59,14 @@ public sealed class OperatedNode
     public bool IsOperatorAbsent => context.Late.IsAbsent(Index);
 
     /// <summary>Whether the process runs, and works.</summary>
-    public NodeState State => (context.Restarts.IsUp(Index), context.Status.IsWorking(Index)) switch
+    public NodeState State
     {
-        (false, _) => NodeState.Down,
-        (_, false) => NodeState.Loading,
-        _ => NodeState.Up,
-    };
+        get
+        {
+            if (!context.Restarts.IsUp(Index)) return NodeState.Down;
+            return context.Status.IsWorking(Index) ? NodeState.Up : NodeState.Loading;
+        }
+    }
 
     /// <summary>Whether the node works and has caught up, as <c>wait-for: caught-up</c> defines it.</summary>
     public bool HasCaughtUp => context.Status.HasCaughtUp(Index);
@@ -107,15 +109,18 @@ public sealed class OperatedNode
     /// <summary>Whether the node has, or is about to get, the rollout's image or one that superseded it.</summary>
     internal bool IsUpgraded => HasOrder ?? context.Installations.Running(Index) == run.Rollout.Image;
 
-    /// <summary>Whether the procedure last ordered the upgrade, or its rollback; null if it ordered neither.</summary>
+    /// <summary>True if the procedure last ordered the upgrade, false if its rollback, and null if neither.</summary>
     private bool? HasOrder { get; set; }
 
     private IExecutionDatabase? Database => run.DatabaseOf(Index);
 
     /// <summary>A uniformly distributed time, which depends only on the seed, the purpose and the node.</summary>
-    public TimeSpan Draw(string purpose, TimeSpan most) => Operators.SpanOf(new SimDuration(KeyedRandom.Below(
-        run.Random.For(purpose).Draw(Mix64.OfText(Name)),
-        Operators.DurationOf(most, "a draw's limit").Nanoseconds + 1)));
+    public TimeSpan Draw(string purpose, TimeSpan most)
+    {
+        ulong draw = run.Random.For(purpose).Draw(Mix64.OfText(Name));
+        SimDuration limit = Operators.DurationOf(most, "a draw's limit");
+        return Operators.SpanOf(new SimDuration(KeyedRandom.Below(draw, limit.Nanoseconds + 1)));
+    }
 
     /// <summary>Stops the node, and starts it with the rollout's image.</summary>
     /// <param name="downtime">Null to draw the scenario's <c>downtime</c>.</param>
@@ -123,8 +128,9 @@ public sealed class OperatedNode
     public SimEvent Upgrade(TimeSpan? downtime = null) => Rework(downtime, isPaused: false, now =>
     {
         HasOrder = true;
-        if (context.Succession.HasEnded(run.Index, Index, now)
-            || !context.Announcements.TryFollow(Index, run.Rollout.Image, run.Rollout.From))
+        bool isSuperseded = context.Succession.HasEnded(run.Index, Index, now)
+            || !context.Announcements.TryFollow(Index, run.Rollout.Image, run.Rollout.From);
+        if (isSuperseded)
         {
             action.Skip(now, SkipReason.Superseded);
             return null;
@@ -166,8 +172,7 @@ public sealed class OperatedNode
         return true;
     }
 
-    /// <summary>Closes the node's step of the rollout.</summary>
-    /// <param name="otherwise">Why it is skipped, unless the node is upgraded.</param>
+    /// <summary>Closes the node's step of the rollout: as done if the node is upgraded, or else as skipped.</summary>
     internal void Conclude(SimTime now, SkipReason otherwise)
     {
         if (IsUpgraded) action.Done();
@@ -177,11 +182,12 @@ public sealed class OperatedNode
     /// <summary>Checks whether a restart is over. The stop takes effect only after the procedure has yielded.</summary>
     internal bool IsBack()
     {
-        IsRestarting &= !(run.Now > stoppedAt && (Exit is not null || State is NodeState.Up));
+        if (run.Now > stoppedAt && (Exit is not null || State is NodeState.Up)) IsRestarting = false;
         return !IsRestarting;
     }
 
-    /// <param name="work">What to do while the node is down; null to leave it running.</param>
+    /// <summary>Stops the node once its operator is present, applies some commands, and restarts it.</summary>
+    /// <param name="work">Returns the commands, given the time of the stop; or null to leave the node running.</param>
     private SimEvent Rework(TimeSpan? downtime, bool isPaused, Func<SimTime, NodeCommand[]?> work)
     {
         if (!run.HasBegun)

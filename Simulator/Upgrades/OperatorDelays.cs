@@ -4,6 +4,11 @@ namespace FlowSim.Upgrades;
 internal sealed class OperatorDelays
 {
     private const long Million = 1_000_000;
+
+    /// <summary>An offset that keeps the random keys of incidents apart from those of images.</summary>
+    private const ulong FirstIncidentKey = 1UL << 32;
+
+    /// <summary>The value of a uniform draw that selects a distribution's 90th percentile.</summary>
     public const ulong NineInTen = ulong.MaxValue / 10 * 9;
 
     private readonly OperatorSpec spec;
@@ -29,7 +34,7 @@ internal sealed class OperatorDelays
         diagnoses = random.For("diagnosis of an incident");
     }
 
-    /// <summary>How long the next restart of a node takes.</summary>
+    /// <summary>Draws the downtime of a node's next restart. Each call counts as one restart.</summary>
     public SimDuration Downtime(int node) => new(spec.DowntimeOf(nodes[node].Role)
         .Value(downtime.About(keys[node]).Draw(restarts[node]++)));
 
@@ -49,8 +54,9 @@ internal sealed class OperatorDelays
 
     /// <summary>An operator's response time in an incident, distributed like its delay in upgrading an outdated
     /// node.</summary>
-    public SimDuration Response(int node, int incident) => ByOperator(node, (1UL << 32) + (ulong)incident);
+    public SimDuration Response(int node, int incident) => ByOperator(node, FirstIncidentKey + (ulong)incident);
 
+    /// <summary>A node's swap delay, plus a further delay if its operator is unavailable, which all of that operator's nodes share.</summary>
     private SimDuration ByOperator(int node, ulong randomKey)
     {
         var delay = new SimDuration(spec.SwapDelay.Value(swap.About(keys[node]).Draw(randomKey)));

@@ -40,7 +40,7 @@ internal sealed record OperatorSpec
     /// <summary>Random crash rates; unlisted roles have no random crashes.</summary>
     public IReadOnlyList<CrashRate> Crashes { get; init; } = [];
 
-    /// <summary>The restarts of selected nodes; null for none.</summary>
+    /// <summary>Random restarts or outages of selected nodes; null for none.</summary>
     internal RestartPlan? Restarts { get; init; }
 
     /// <summary>How often nodes are restored from backups; null for never.</summary>
@@ -167,8 +167,8 @@ internal sealed record RecoveryPlan(Alarm When, IReadOnlyList<RecoveryStep> Step
 internal sealed record RecoveryStep(NodeSet Nodes, SimDuration After, int? Image, Remedy? What);
 
 /// <summary>An operation on a node, caused by a fault or by its operator.</summary>
-/// <param name="Number">Identifies the order type in the trace digest; a new type takes the next number.</param>
-/// <param name="Image">The order's image index or remedy; it also enters the trace digest.</param>
+/// <param name="Number">Identifies the command's type in the trace digest; a new type takes the next number.</param>
+/// <param name="Image">The command's image index or remedy; it also enters the trace digest.</param>
 internal abstract record NodeCommand(ulong Number, int Image = 0)
 {
     /// <summary>Starts the process, unless it is running.</summary>
@@ -195,7 +195,7 @@ internal abstract record NodeCommand(ulong Number, int Image = 0)
     /// <summary>Discards a backup.</summary>
     public sealed record DropBackup(int Backup) : NodeCommand(11);
 
-    /// <summary>Runs an operator's callback, which may issue further orders.</summary>
+    /// <summary>Runs an operator's callback, which may issue further commands.</summary>
     /// <param name="Act">Receives the current time.</param>
     public sealed record Attend(Action<SimTime> Act) : NodeCommand(6);
 
@@ -211,7 +211,7 @@ internal abstract record NodeCommand(ulong Number, int Image = 0)
     /// <summary>Sends the values of a live change to the process.</summary>
     public sealed record SetConfig(int Change) : NodeCommand(12);
 
-    /// <summary>Spork: gives all nodes, which must be stopped, one new root. Any node can receive the order.</summary>
+    /// <summary>Spork: gives all nodes, which must be stopped, one new root. Any node can receive the command.</summary>
     /// <param name="Preparation">How much later the new epoch is scheduled to begin.</param>
     public sealed record BeginAnew(SimDuration Preparation) : NodeCommand(8);
 }

@@ -11,9 +11,9 @@ internal abstract record Pace
     public abstract SimDuration? Everybody { get; }
 
     /// <summary>The time from a wave's start until a node or operator upgrades; null for never.</summary>
-    /// <param name="decider">The key of a node, or of an operator who decides for several.</param>
-    /// <param name="lots">Draws the adoption class.</param>
-    /// <param name="delays">Draws the delay.</param>
+    /// <param name="decider">The random key of a node, or of an operator who decides for several.</param>
+    /// <param name="lots">The random stream that selects the adoption class.</param>
+    /// <param name="delays">The random stream that selects the delay.</param>
     public abstract SimDuration? After(ulong decider, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays);
 
     /// <summary>Upgrade times that are uniformly distributed over a period.</summary>
@@ -26,8 +26,7 @@ internal abstract record Pace
             new SimDuration(KeyedRandom.Below(delays.Draw(decider), Length.Nanoseconds + 1));
     }
 
-    /// <summary>A mixture of adoption classes; a node or operator in none never upgrades.</summary>
-    /// <param name="Shares">Each class's share and delay.</param>
+    /// <summary>A mixture of adoption classes, such as prompt and slow operators. If the shares add up to less than 100 %, the rest never upgrade.</summary>
     public sealed record Habits(IReadOnlyList<AdoptionClass> Shares) : Pace
     {
         private const long Million = 1_000_000;

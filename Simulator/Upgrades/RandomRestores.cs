@@ -15,8 +15,7 @@ internal sealed record RestoreRate(
     /// <summary>Restores outside this period are skipped; the others keep their times.</summary>
     public Window During { get; init; } = new(SimTime.Zero, SimTime.Never);
 
-    /// <summary>The factor by which time compression shortens a ledger service's loading after a restore; null for
-    /// none. It keeps the share of nodes that load at a time.</summary>
+    /// <summary>In a study with compressed time, the factor that shortens a ledger service's loading after a restore; null for none. It preserves the share of nodes that are loading at any time.</summary>
     internal int? Compression { get; init; }
 
     private static readonly ulong Ages = Mix64.OfText("age of a backup");
@@ -24,7 +23,6 @@ internal sealed record RestoreRate(
     /// <summary>When the backup for a restore is taken.</summary>
     /// <param name="ages">The node's random stream, from <see cref="AgesUnder"/>.</param>
     /// <param name="at">When the restore is due.</param>
-    /// <param name="count">The number of the node's earlier restores.</param>
     internal SimTime BackupTime(KeyedRandom.Purpose ages, SimTime at, ulong count) => Before(at, DrawAge(ages, count));
 
     /// <summary>The age of the backup for a restore, which may reach back before the run.</summary>
@@ -35,6 +33,7 @@ internal sealed record RestoreRate(
     /// <summary>A seed's random stream of backup ages, which is keyed by node and count.</summary>
     internal static KeyedRandom.Purpose AgesUnder(KeyedRandom random) => random.For(Ages);
 
+    /// <summary>Subtracts a duration from a time, but not to before the start of the run.</summary>
     internal static SimTime Before(SimTime at, SimDuration by) => at - SimTime.Zero > by ? at - by : SimTime.Zero;
 }
 
@@ -74,6 +73,7 @@ internal sealed class RandomRestores
         foreach (int node in rate.Nodes.Members) Await(node, SimTime.Zero, 0);
     }
 
+    /// <summary>Draws the time of a node's next restore, and schedules a callback early enough for its oldest possible backup. The callback in turn plans the restore after it.</summary>
     private void Await(int node, SimTime last, int count)
     {
         SimTime at = times.Next(random, keys[node], last, (ulong)count);

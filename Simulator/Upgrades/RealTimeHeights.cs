@@ -1,14 +1,10 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>The blocks around an upgrade height that verification nodes see in real time, in a compressed run.
-/// </summary>
-/// <remarks>A compressed chunk stands for several real ones, so its share is raised. But the verifiers' restarts are
-/// not compressed, and would meet too many affected chunks. Here, a verifier's version therefore matters only on the
-/// chunks that the real share selects. Execution nodes keep the raised share, as their exposure is compressed.
-/// </remarks>
+/// <summary>The blocks around an upgrade height in which verification nodes meet changed chunks at the real rate, in a run with compressed time.</summary>
+/// <remarks>Under time compression, one simulated chunk stands for several real ones, so the share of chunks that a release affects is raised. But the verifiers' restarts take their real time, so verifiers on the wrong version would meet too many affected chunks. In these blocks, a verifier's version therefore matters only on the chunks that the real share selects; on all others it applies the correct rules. Execution nodes keep the raised share, as their exposure is compressed.</remarks>
 /// <param name="Boundary">The first height under the new rules.</param>
-/// <param name="Before">Blocks before the boundary.</param>
-/// <param name="After">Blocks from the boundary on.</param>
+/// <param name="Before">The number of such blocks before the boundary.</param>
+/// <param name="After">The number of such blocks from the boundary on.</param>
 internal sealed record RealTimeHeights(Height Boundary, ulong Before, ulong After)
 {
     /// <summary>The new rules, with the real share of affected chunks.</summary>
@@ -18,9 +14,12 @@ internal sealed record RealTimeHeights(Height Boundary, ulong Before, ulong Afte
     public Behaviour Raised { get; init; }
 
     /// <summary>The rules that any verifier applies to a chunk; null if its image decides.</summary>
-    public Behaviour? RulesFor(KeyedRandom.Purpose chance, Height height, ulong content, bool isSystem) =>
-        height.Value + Before < Boundary.Value || height.Value >= Boundary.Value + After
-            || Real.OnChunk(isSystem).Differs(chance, content) ? null
-        : height < Boundary ? Behaviour.Specified
-        : Raised;
+    public Behaviour? RulesFor(KeyedRandom.Purpose chance, Height height, ulong content, bool isSystem)
+    {
+        bool isOutside = height.Value + Before < Boundary.Value || height.Value >= Boundary.Value + After;
+        if (isOutside) return null;
+        bool isReallyAffected = Real.OnChunk(isSystem).Differs(chance, content);
+        if (isReallyAffected) return null;
+        return height < Boundary ? Behaviour.Specified : Raised;
+    }
 }

@@ -43,7 +43,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         AvailableImages.Choice? choice = available.For(node, range, now);
         if (context.Installations.NextOf(node).Fits(range))
         {
-            Restart(now, node, null);
+            Restart(now, node, swap: null);
         }
         else if (choice is not null)
         {
@@ -71,10 +71,11 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         if (installing[node] == image) installing[node] = null;
         else available.Installed(now, node, image);
         if (stranded[node] is { } range && context.Restarts.IsAbandoned(node) && context.Spec.Images[image].Fits(range))
-            Restart(now, node, null);
+            Restart(now, node, swap: null);
         if (waiting[node] is not { } swap || !KeepsDisk(swap)) return;
         Close(swap);
         Skip(now, swap, SkipReason.ImageOnDisk);
+        // If the node still waits for the swap, an ordinary restart may bring it back sooner.
         if (context.Restarts.IsUp(node) || context.Restarts.DueAt(node) != swap.Due) return;
         SimDuration downtime = context.Delays.Downtime(node);
         if (now + downtime < swap.Due) context.Restarts.StartAfter(downtime, now, node);
@@ -126,6 +127,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         if (waiting[swap.Node] == swap) waiting[swap.Node] = null;
     }
 
+    /// <summary>Reports a swap as skipped, once. If the node keeps an older image, the report waits, as the node may still get the release later.</summary>
     private void Skip(SimTime now, Swap swap, SkipReason reason)
     {
         int onDisk = context.Installations.OnDisk(swap.Node);
@@ -138,15 +140,17 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         else action.Skip(now, reason);
     }
 
+    /// <summary>Whether the image on a node's disk makes a swap unnecessary.</summary>
     private bool KeepsDisk(Swap swap)
     {
         int onDisk = context.Installations.OnDisk(swap.Node);
-        (Image image, Image released) = (context.Spec.Images[onDisk], context.Spec.Images[swap.Image]);
-        if (swap.Range is { } range) return image.Fits(range);
+        (Image installed, Image released) = (context.Spec.Images[onDisk], context.Spec.Images[swap.Image]);
+        if (swap.Range is { } range) return installed.Fits(range);
         if (onDisk == swap.Image) return true;
-        if (onDisk != context.Installations.Running(swap.Node) && swap.Suffices?.Invoke(image) == true) return true;
-        return released.Version is { } version && image.Version?.CompareTo(version) > 0
-            && swap.Suffices?.Invoke(released) != true;
+        bool isNotRunYet = onDisk != context.Installations.Running(swap.Node);
+        if (isNotRunYet && swap.Suffices?.Invoke(installed) == true) return true;
+        bool isDowngrade = released.Version is { } version && installed.Version?.CompareTo(version) > 0;
+        return isDowngrade && swap.Suffices?.Invoke(released) != true;
     }
 
     private int? Newest(SimTime now)
@@ -173,6 +177,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         public OperatorAction Action =>
             release is { } index ? new(ActionKind.Release, index) : new(ActionKind.VersionSwap);
 
+        /// <summary>Whether an image meets the requirement that stopped the node; null if that is unknown.</summary>
         public Predicate<Image>? Suffices { get; init; }
 
         /// <summary>The version range that stopped the node; null if it stopped as outdated.</summary>

@@ -1,8 +1,7 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Decides which execution and verification nodes a repair may restart while sealing goes on.</summary>
-/// <remarks>A node that sealing relies on restarts only when no other of its role is on its way back from a repair. If
-/// a seal needs that node and no other will return, it restarts all the same, and sealing stalls.</remarks>
+/// <summary>Decides which execution and verification nodes a repair may restart while the chain is still sealing.</summary>
+/// <remarks>Nodes that contribute to sealing take turns: one restarts only when no other of its role is on its way back from a repair. If a seal needs that node and no other will return, it restarts anyway, and sealing stalls.</remarks>
 /// <param name="receipts">How many execution nodes must agree on a result for its seal.</param>
 internal sealed class RepairTurns(OperatorContext context, IncidentDiagnosis diagnosis, int receipts)
 {
@@ -32,7 +31,6 @@ internal sealed class RepairTurns(OperatorContext context, IncidentDiagnosis dia
     /// <summary>Whether operators expect sealing to stall, because they restarted a node that it needs.</summary>
     public bool IsStallExpected(SimTime now) => now < stallEnd;
 
-    /// <summary>Records when a repair stops a node.</summary>
     public void Stops(int node, SimTime at)
     {
         if (context.Chain.HasRoot(node)) away[node] = at;
@@ -51,10 +49,14 @@ internal sealed class RepairTurns(OperatorContext context, IncidentDiagnosis dia
     }
 
     /// <summary>Whether a node can contribute to the next seal.</summary>
-    public bool Contributes(int node) => context.Status.IsWorking(node) && (context.Nodes[node].Role != Role.Execution
-        || (context.ExecutedBy(node) >= context.Chain.Sealed && diagnosis.Matches(node)));
+    public bool Contributes(int node)
+    {
+        if (!context.Status.IsWorking(node)) return false;
+        if (context.Nodes[node].Role != Role.Execution) return true;
+        return context.ExecutedBy(node) >= context.Chain.Sealed && diagnosis.Matches(node);
+    }
 
-    /// <summary>Whether sealing loses nothing that it needs if these execution nodes stop together.</summary>
+    /// <summary>Whether sealing can continue as before if these execution nodes stop together.</summary>
     public bool CanSpare(IReadOnlyCollection<int> nodes) =>
         !nodes.Any(Contributes) || ExecutionNodes.Except(nodes).Count(Contributes) >= receipts;
 
@@ -78,9 +80,11 @@ internal sealed class RepairTurns(OperatorContext context, IncidentDiagnosis dia
         return [next];
     }
 
+    /// <summary>Whether an execution node does not contribute now, but may do so soon.</summary>
     private bool IsReturning(int node, SimTime now) => !Contributes(node) && diagnosis.Matches(node)
         && !context.Restarts.IsAbandoned(node) && context.Restarts.CanStart(node, now + Timeout);
 
+    /// <summary>Whether operators stop waiting for a repaired node: it has caught up or failed, is stuck, or took too long.</summary>
     private bool IsOver(int node, SimTime stoppedAt, SimTime now)
     {
         if (now >= stoppedAt + Timeout || context.Restarts.IsAbandoned(node)) return true;

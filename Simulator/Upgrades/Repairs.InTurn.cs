@@ -1,10 +1,9 @@
 namespace FlowSim.Upgrades;
 
-/// <content>The repairs that keep a live chain sealing: <see cref="RunbookStep.RepairInTurn"/>, and the end of the
-/// upgrade.</content>
+/// <content>The repairs that restart nodes in turn (one per role at a time), so that a live chain keeps sealing: the step <see cref="RunbookStep.RepairInTurn"/>, and the end of the upgrade. Repairs.cs has the other steps and the shared state, such as <c>actsAt</c>, which is null for a node that is not being repaired.</content>
 internal sealed partial class Repairs
 {
-    /// <summary>How often the step repairs a node with the right version: by a rollback, and then by a copy.</summary>
+    /// <summary>Once the right version is available, a diverged node gets two repairs: a rollback, and then a copy of another node's state.</summary>
     private const int MaxRepairs = 2;
 
     /// <summary>The nodes that have had their turn in the step.</summary>
@@ -29,7 +28,7 @@ internal sealed partial class Repairs
     public bool WouldStopSealing(IncidentCause cause) => cause is IncidentCause.FaultyRelease
         || !turns.CanSpare([.. diagnosis.NodesOf(Role.Execution).Where(diagnosis.IsSuspect)]);
 
-    /// <summary>Gives the turns up, because the network is down.</summary>
+    /// <summary>Abandons the repair in turn, because the network is down.</summary>
     public void EndTurns(SimTime now) => (inTurn, busyUntil) = (null, now);
 
     private void BeginTurns(SimTime now, IncidentCause cause)
@@ -63,15 +62,18 @@ internal sealed partial class Repairs
         if (due.Length == 0 && !turns.IsAnyAway) inTurn = null;
     }
 
+    /// <summary>Whether an execution node needs a rollback, is of no use to sealing, and is not being repaired yet.</summary>
     private bool IsBroken(int node) =>
         actsAt[node] is null && diagnosis.NeedsRollBack(node) && !turns.Contributes(node);
 
+    /// <summary>Rolls a node back or, if that was already tried, gives it a copy of another node's state.</summary>
     private void Repair(SimTime now, int node)
     {
         if (rolledBack.Add(node)) Act(now, node, due => RollBack(due, node));
         else CopyState(now, node);
     }
 
+    /// <summary>Whether a node still needs its restart. After a faulty release, that is any node that does not run the right image; otherwise, a working node with suspect results.</summary>
     private bool AwaitsTurn(SimTime now, int node)
     {
         if (served.Contains(node)) return false;
@@ -85,8 +87,8 @@ internal sealed partial class Repairs
         served.Add(node);
         bool rollsBack = inTurn is not IncidentCause.FaultyRelease || diagnosis.NeedsRollBack(node);
         if (rollsBack) rolledBack.Add(node);
-        ActAt(now, node, due => rollsBack ? RollBack(due, node) : [Install(due, node)],
-            keepsLog: !rollsBack && !diagnosis.HasFailed(node));
+        bool keepsLog = !rollsBack && !diagnosis.HasFailed(node);
+        ActAt(now, node, due => rollsBack ? RollBack(due, node) : [Install(due, node)], keepsLog: keepsLog);
     }
 
     /// <summary>Takes a faulty release off the disks of nodes that run the right version, which needs no restart.
@@ -108,6 +110,7 @@ internal sealed partial class Repairs
         int[] executors = Array.FindAll(due, node => context.Nodes[node].Role == Role.Execution);
         bool goTogether = !IsFinishingInTurn && turns.CanSpare(executors);
         IEnumerable<int> next = goTogether ? executors : turns.Next(now, Role.Execution, executors);
-        return [.. next.Concat(due.Except(executors).Take(1)).Order()];
+        IEnumerable<int> oneOfOtherRoles = due.Except(executors).Take(1);
+        return [.. next.Concat(oneOfOtherRoles).Order()];
     }
 }

@@ -1,7 +1,7 @@
 namespace FlowSim.Upgrades;
 
 /// <summary>Carries out the steps of the runbook at the nodes.</summary>
-/// <remarks>Each operator acts after a response time. From then on the node follows no rollout.</remarks>
+/// <remarks>Each operator acts after a response time. From then on the node follows no rollout. <see cref="RunbookRun"/> begins each step, and polls until it is over. Repairs.InTurn.cs has the repairs that restart one node at a time, while the chain keeps sealing.</remarks>
 internal sealed partial class Repairs(
     OperatorContext context, VersionPlan plan, NodeLogs logs, IncidentDiagnosis diagnosis, RepairTurns turns)
 {
@@ -24,10 +24,14 @@ internal sealed partial class Repairs(
     /// <summary>Execution nodes that have not caught up since an incident.</summary>
     private readonly SortedSet<int> behind = [];
 
+    /// <summary>Until when the current step waits for a fix.</summary>
     private SimTime busyUntil;
+
     private bool finishes;
     private bool startsOutdated;
     private bool hasEmergencySealer;
+
+    /// <summary>The number of steps begun, which keys the draws of operators' response times.</summary>
     private int occasion;
 
     /// <summary>Whether an execution node has yet to catch up with the seals.</summary>
@@ -45,7 +49,7 @@ internal sealed partial class Repairs(
         .Where(node => context.Nodes[node].Role == Role.Consensus && context.Restarts.IsUp(node))
         .Where(node => !context.Late.IsAbsent(node)).OrderByDescending(node => context.Nodes[node].Weight).Take(1);
 
-    /// <summary>The operations of a remedy, in the runbook and in scripts.</summary>
+    /// <summary>The node commands that apply a remedy, in the runbook and in scripted recoveries.</summary>
     /// <remarks>Verifying again needs more workers, as each chunk of a deleted result blocks one.</remarks>
     public static NodeCommand[] OrdersFor(Remedy remedy) => remedy is Remedy.VerifyAgain
         ? [new NodeCommand.Mend(remedy), new NodeCommand.Mend(Remedy.MoreChunkWorkers)]
@@ -67,7 +71,8 @@ internal sealed partial class Repairs(
     public bool IsActivationNear(SimTime now) => plan is { IsRolling: false, HasOldRules: true }
         && plan.MayActivateWithin(context.Spec.Runbook!.FixAfter + FixRollout, now, context.Chain);
 
-    /// <param name="isSealing">Whether sealing goes on, and must be kept going.</param>
+    /// <summary>Begins a runbook step at all nodes that it concerns.</summary>
+    /// <param name="isSealing">Whether the chain is still sealing, and must not be stopped.</param>
     public void Begin(SimTime now, RunbookStep step, IncidentCause cause, bool isSealing)
     {
         occasion++;
@@ -138,7 +143,7 @@ internal sealed partial class Repairs(
     }
 
     /// <summary>Upgrades the repaired nodes that are now allowed to run the release or its fix.</summary>
-    /// <param name="isSealing">Whether sealing goes on.</param>
+    /// <param name="isSealing">Whether the chain is still sealing.</param>
     public void FinishUpgrade(SimTime now, bool isSealing)
     {
         if (!finishes || now < plan.FixAt) return;
@@ -176,20 +181,26 @@ internal sealed partial class Repairs(
     {
         Strategy strategy = context.Spec.Strategy;
         bool stops = strategy.InitialRange is not null
-            || strategy.StopOf(context.Nodes[node].Role, context.Spec.Images[0], default) is not null;
+            || strategy.StopOf(context.Nodes[node].Role, context.Spec.Images[0], rank: default) is not null;
         return (plan.HasOldRules || !stops) && context.Installations.OnDisk(node) != Install(now, node).Image;
     }
 
+    /// <summary>Withdraws a faulty release: calls off a rolling upgrade, or else orders a fix.</summary>
     private void Withdraw(SimTime now, bool isSealing)
     {
+        // Nodes keep the release until its fix if they would soon be useless without it.
         bool keepsRelease =
             plan.HasDeadline || (isSealing && (plan.IsActive(context.Chain.Final) || IsActivationNear(now)));
-        foreach (int node in Executing.Where(_ => !keepsRelease)) Manage(node);
+        if (!keepsRelease)
+        {
+            foreach (int node in Executing) Manage(node);
+        }
+
         if (plan.IsRolling && !plan.IsCalledOff) CallOff(now);
         if (plan.IsCalledOff && !diagnosis.IsPreviousFaulty) return;
         plan.Withdraw(now);
-        if (keepsRelease || plan.IsActive(context.Chain.Final) || diagnosis.IsPreviousFaulty)
-            busyUntil = plan.FixAt!.Value;
+        bool mustAwaitFix = keepsRelease || plan.IsActive(context.Chain.Final) || diagnosis.IsPreviousFaulty;
+        if (mustAwaitFix) busyUntil = plan.FixAt!.Value;
     }
 
     private void Spork(SimTime now)
@@ -232,11 +243,13 @@ internal sealed partial class Repairs(
         else if (context.Installations.OnDisk(node) != install.Image) context.Give(now, node, install);
     }
 
-    private NodeCommand.Install Install(SimTime now, int node) =>
-        new(context.Nodes[node].Role is Role.Execution or Role.Verification
-            ? plan.ImageFor(diagnosis.NextOf(node), now)
-            : logs[node].IsOutdated ? context.Spec.Runbook!.Release
-            : context.Installations.OnDisk(node));
+    /// <summary>The command that installs the image that a node should run now.</summary>
+    private NodeCommand.Install Install(SimTime now, int node)
+    {
+        if (context.Nodes[node].Role is Role.Execution or Role.Verification)
+            return new(plan.ImageFor(diagnosis.NextOf(node), now));
+        return new(logs[node].IsOutdated ? context.Spec.Runbook!.Release : context.Installations.OnDisk(node));
+    }
 
     /// <summary>The operations that roll back a node's database (or a copy of it) and install the image for its next
     /// block.</summary>
@@ -247,12 +260,12 @@ internal sealed partial class Repairs(
         return [.. OrdersFor(Remedy.RollBack), new NodeCommand.Install(image)];
     }
 
-    /// <summary>After the operator's response time, stops a node, applies the operations that <c>orders</c> returns at
-    /// that time, and restarts it unless <c>isHeld</c>. If <c>orders</c> returns null, the node is left
-    /// untouched.</summary>
+    /// <summary>After the operator's response time, stops a node, applies some commands, and restarts it.</summary>
+    /// <param name="orders">Returns the commands, given the time of the stop; or null to leave the node untouched.</param>
     private void Act(SimTime now, int node, Func<SimTime, NodeCommand[]?> orders, bool isHeld = false) =>
         ActAt(now + context.Delays.Response(node, occasion), node, orders, isHeld);
 
+    /// <summary>As <see cref="Act"/>, but at a given time.</summary>
     /// <param name="keepsLog">Whether the node keeps its results, so that what its log says of them stays true.</param>
     private void ActAt(SimTime at, int node, Func<SimTime, NodeCommand[]?> orders,
         bool isHeld = false, bool keepsLog = false)
@@ -272,7 +285,7 @@ internal sealed partial class Repairs(
             context.Report(due, node, new Notice.StepTaken());
             if (isHeld) context.Restarts.Hold(due, node, chosen);
             else context.Restarts.Rework(due, node, chosen);
-            // Clear the log after the orders, as the old process runs until then.
+            // Clear the log after the commands, as the old process runs until then.
             if (!keepsLog) context.Attend(due, node, _ => logs.Clear(node));
         });
     }

@@ -11,7 +11,10 @@ internal sealed class Restarts
     private readonly OperatorDelays delays;
     private readonly Func<int, SimTime, bool> canStart;
     private readonly Action<SimTime, int, NodeCommand> give;
+
+    /// <summary>Per node, a counter that rises whenever its pending start is cancelled. A start takes place only if the counter is still as it was when the start was scheduled.</summary>
     private readonly int[] planned;
+
     private readonly bool[] isUp;
     private readonly SimTime[] lastStart;
     private readonly SimTime[] lastStop;
@@ -24,9 +27,8 @@ internal sealed class Restarts
     /// intervenes.</summary>
     private readonly SimTime[] due;
 
-    /// <summary>Creates the restart tracker of a run's nodes.</summary>
     /// <param name="canStart">Whether a node can start at a given time.</param>
-    /// <param name="give">Schedules an order for a node.</param>
+    /// <param name="give">Schedules a command for a node.</param>
     public Restarts(
         int nodes, OperatorDelays delays, Func<int, SimTime, bool> canStart, Action<SimTime, int, NodeCommand> give)
     {
@@ -47,6 +49,7 @@ internal sealed class Restarts
 
     public SimTime OfflineUntil(int node) => offlineUntil[node];
 
+    /// <summary>When a node's latest start is or was due; never if none is planned.</summary>
     public SimTime DueAt(int node) => due[node];
 
     public SimTime StartedAt(int node) => lastStart[node];
@@ -78,9 +81,12 @@ internal sealed class Restarts
     public SortedSet<int> RolledBack { get; } = [];
 
     /// <summary>Whether a node has come up since the given restart time, or does so in this instant.</summary>
-    public bool HasReturned(int node, SimTime since, SimTime now) =>
-        lastStart[node] > since
-        || (due[node] <= now && (isUp[node] || (CanStart(node, now) && IsStartingUp?.Invoke(node, now) != true)));
+    public bool HasReturned(int node, SimTime since, SimTime now)
+    {
+        if (lastStart[node] > since) return true;
+        if (due[node] > now) return false;
+        return isUp[node] || (CanStart(node, now) && IsStartingUp?.Invoke(node, now) != true);
+    }
 
     /// <summary>Whether a node is down with no planned restart.</summary>
     public bool IsAbandoned(int node) => !isUp[node] && due[node] == SimTime.Never;
@@ -162,7 +168,7 @@ internal sealed class Announcements(Installations installations, int nodes)
 
 /// <summary>State shared by the components of <see cref="Operations"/>.</summary>
 /// <param name="Installations">Each node's image; read-only here.</param>
-/// <param name="Give">Schedules an order for a node.</param>
+/// <param name="Give">Schedules a command for a node.</param>
 /// <param name="Report">Emits a trace event.</param>
 internal sealed record OperatorContext(
     UpgradeSpec Spec, IReadOnlyList<NodeSpec> Nodes, Installations Installations, ChainView Chain,
@@ -204,7 +210,7 @@ internal sealed record OperatorContext(
 
     public RolloutPause Pause { get; } = new((at, node, act) => Give(at, node, new NodeCommand.Attend(act)));
 
-    /// <summary>Schedules an operator's callback for a node.</summary>
+    /// <summary>Schedules an operator's callback, as an event of the given node. Callbacks that concern no particular node use node 0.</summary>
     public void Attend(SimTime at, int node, Action<SimTime> act) => Give(at, node, new NodeCommand.Attend(act));
 
     /// <summary>Whether a node can start at a given time, and its operator is there to start it.</summary>
@@ -217,16 +223,21 @@ internal sealed record OperatorContext(
     {
         for (int node = 0; node < Nodes.Count; node++) Give(now, node, new NodeCommand.Stop(StopCause.Plan));
         Give(now, 0, new NodeCommand.BeginAnew(preparation));
-        ILookup<bool, int> absent = Enumerable.Range(0, Nodes.Count).ToLookup(Late.IsAbsent);
-        foreach (int node in absent[false]) Give(now, node, new NodeCommand.Install(imageOf(node)));
-        foreach (int node in absent[false])
+        ILookup<bool, int> byAbsence = Enumerable.Range(0, Nodes.Count).ToLookup(Late.IsAbsent);
+        (IEnumerable<int> attended, IEnumerable<int> unattended) = (byAbsence[false], byAbsence[true]);
+        foreach (int node in attended) Give(now, node, new NodeCommand.Install(imageOf(node)));
+        foreach (int node in attended)
             Restarts.StartAfter(preparation + Delays.SwapDelay(node, imageOf(node)), now, node);
-        foreach (int node in absent[true])
+        foreach (int node in unattended)
         {
             int image = imageOf(node);
             Restarts.Hold(now, node, []);
-            Late.WhenPresent(now, node, back => Restarts.Rework(back, node, [new NodeCommand.Install(image)],
-                SimTime.Max(back, now + preparation) - back + Delays.Downtime(node)));
+            Late.WhenPresent(now, node, returnedAt =>
+            {
+                SimDuration waitForRoot = SimTime.Max(returnedAt, now + preparation) - returnedAt;
+                NodeCommand install = new NodeCommand.Install(image);
+                Restarts.Rework(returnedAt, node, [install], waitForRoot + Delays.Downtime(node));
+            });
         }
     }
 }

@@ -18,7 +18,7 @@ internal sealed class RolloutPause(Action<SimTime, int, Action<SimTime>> attend)
     /// <summary>Whether a rollout has something left to do.</summary>
     public bool HasSteps => pending > 0 || Procedures.Any(run => run.HasSteps);
 
-    /// <summary>Plans a step of a rollout.</summary>
+    /// <summary>Schedules a step of a rollout. Any pause before it is due postpones it by that pause's length.</summary>
     public void Attend(SimTime at, int node, Action<SimTime> act)
     {
         SimDuration before = total;
@@ -30,16 +30,18 @@ internal sealed class RolloutPause(Action<SimTime, int, Action<SimTime>> attend)
             if (IsOn)
             {
                 held.Add(Due);
+                return;
             }
-            else if (at + (total - before) > now)
+
+            SimTime postponedTo = at + (total - before);
+            if (postponedTo > now)
             {
-                attend(at + (total - before), node, Due);
+                attend(postponedTo, node, Due);
+                return;
             }
-            else
-            {
-                pending--;
-                act(now);
-            }
+
+            pending--;
+            act(now);
         }
     }
 

@@ -1,7 +1,7 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Lets a later rollout end an earlier one with another image, on the nodes that they share.</summary>
-/// <remarks>It schedules nothing, so a run in which no rollouts overlap does not depend on it.</remarks>
+/// <summary>Tracks which rollouts replace which: a later rollout with another image ends an earlier one on the nodes that they share. Rollouts are identified by their index.</summary>
+/// <remarks>It schedules no events, so it cannot affect a run in which no rollouts overlap.</remarks>
 internal sealed class RolloutSuccession(IReadOnlyList<Rollout> all)
 {
     /// <summary>When each rollout's first wave begins; null while that is not known.</summary>
@@ -18,8 +18,7 @@ internal sealed class RolloutSuccession(IReadOnlyList<Rollout> all)
     public bool HasEnded(int rollout, int node, SimTime now) => Enumerable.Range(0, all.Count)
         .Any(later => begins[later] <= now && Replaces(later, rollout) && all[later].Nodes.Contains(node));
 
-    /// <summary>The restarts by the rollouts that a rollout replaces, of nodes that it has not restarted itself.
-    /// </summary>
+    /// <summary>The nodes of a rollout that a replaced rollout has restarted and this one has not, each with its latest restart.</summary>
     public IEnumerable<(int Node, SimTime At)> InheritedBy(int rollout) =>
         from restart in restarts
         where Replaces(rollout, restart.Rollout) && all[rollout].Nodes.Contains(restart.Node)

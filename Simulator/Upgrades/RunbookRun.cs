@@ -1,7 +1,6 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Executes the runbook, one incident at a time, and extends the run until the network has
-/// recovered.</summary>
+/// <summary>Executes the runbook, one incident at a time, and extends the run until the network has recovered. An alert opens an incident, a diagnosis selects its steps, and each poll begins the next step once the last is over. After the last step, the incident closes and paused rollouts resume.</summary>
 internal sealed class RunbookRun
 {
     /// <summary>How long a run continues after the last problem: enough for one state check of the execution nodes
@@ -12,7 +11,7 @@ internal sealed class RunbookRun
     /// </summary>
     private static readonly SimDuration Settling = SimDuration.FromSeconds(3_600);
 
-    /// <summary>Sealing counts as going on for this long after the last seal.</summary>
+    /// <summary>The chain counts as sealing for this long after the last seal.</summary>
     private static readonly SimDuration LongestGap = SimDuration.FromSeconds(60);
 
     private readonly OperatorContext context;
@@ -33,7 +32,10 @@ internal sealed class RunbookRun
     /// <summary>When operators last saw a new seal.</summary>
     private SimTime sealedAt;
 
+    /// <summary>Whether the network was down (a long stall of sealing, or an execution fork) during the latest incident.</summary>
     private bool wasDown;
+
+    /// <summary>Whether an outage may have lost governance's transactions, so that they must be sent again.</summary>
     private bool mayHaveLostCalls;
 
     /// <summary>Whether the last diagnosis found an outage that cannot be repaired before the run has to end.</summary>
@@ -46,6 +48,8 @@ internal sealed class RunbookRun
     private SimTime exhaustedSince = SimTime.Never;
 
     private SimDuration lost;
+
+    /// <summary>When operators stop waiting for the network to settle after the last incident.</summary>
     private SimTime settlesBy;
 
     /// <summary>Sets up the runbook's logs, diagnosis and repairs.</summary>
@@ -123,21 +127,26 @@ internal sealed class RunbookRun
         repairs.Watch(now, isStalled);
         if (cause is not null) GoOn(now);
         else if (!IsOpen && !repairs.IsBusy(now)) repairs.FinishUpgrade(now, IsSealing(now));
-        // An incident pauses rollouts, unless the activation is compiled in. Under a height-coordinated upgrade or a
-        // spork, only a network outage pauses them. Pausing for one failed node would delay the verification nodes'
-        // restarts, which would itself halt sealing.
-        bool goesOn = IsOpen && MustRollOut(now);
-        if (IsOpen && !goesOn && !Plan.HasDeadline && (wasDown || Plan.HasOldRules)) context.Pause.Begin(now);
-        else if ((!IsOpen || goesOn) && !isStalled) Resume(now);
+        PauseOrResumeRollouts(now, isStalled);
 
         bool isSettled = !repairs.IsCatchingUp && !context.Chain.IsSealingLate && IsUpgradeOver;
-        if (!IsOpen && lost > SimDuration.Zero && now >= settlesBy && !isStalled && !IsInEffect) repairs.CallOff(now);
+        bool hasSettlingEnded = !IsOpen && lost > SimDuration.Zero && now >= settlesBy;
+        if (hasSettlingEnded && !isStalled && !IsInEffect) repairs.CallOff(now);
         if (isHopeless && isStalled) return;
-        if (IsOpen || isStalled || diagnosis.HasFailedNodes || repairs.IsBusy(now) || now <= Plan.FixAt
-            || repairs.IsFinishingInTurn || (now < settlesBy && !isSettled))
-            Until = SimTime.Min(now + FollowUp, end + Runbook.LongestExtension);
+        bool isRecovering = IsOpen || isStalled || diagnosis.HasFailedNodes || repairs.IsBusy(now)
+            || now <= Plan.FixAt || repairs.IsFinishingInTurn || (now < settlesBy && !isSettled);
+        if (isRecovering) Until = SimTime.Min(now + FollowUp, end + Runbook.LongestExtension);
     }
 
+    /// <summary>An incident pauses rollouts, unless the activation is compiled in. Under a height-coordinated upgrade or a spork, only a network outage pauses them. Pausing for one failed node would delay the verification nodes' restarts, which would itself halt sealing.</summary>
+    private void PauseOrResumeRollouts(SimTime now, bool isStalled)
+    {
+        bool goesOn = !IsOpen || MustRollOut(now);
+        if (!goesOn && !Plan.HasDeadline && (wasDown || Plan.HasOldRules)) context.Pause.Begin(now);
+        else if (goesOn && !isStalled) Resume(now);
+    }
+
+    /// <summary>Whether no activation is left to wait for: it is sealed, was called off, or the upgrade has none.</summary>
     private bool IsInEffect => Plan.IsCalledOff || Plan.IsRolling || Plan.IsActive(context.Chain.Sealed);
 
     private bool IsUpgradeOver =>
@@ -158,8 +167,7 @@ internal sealed class RunbookRun
             : Runbook.StepsFor(found);
     }
 
-    /// <summary>Turns to the steps for an outage. Operators are at work already, so this diagnosis takes no time.
-    /// </summary>
+    /// <summary>Abandons a repair in turn for the steps of an outage. Operators are at work already, so this diagnosis takes no time.</summary>
     private void Escalate(SimTime now)
     {
         repairs.EndTurns(now);
@@ -167,6 +175,7 @@ internal sealed class RunbookRun
         Diagnose(now, isAlerted: true);
     }
 
+    /// <summary>Decides after a diagnosis whether the outage is hopeless, so that the run need not be extended.</summary>
     private void JudgeProspects(SimTime now)
     {
         int[] returning =
@@ -176,10 +185,12 @@ internal sealed class RunbookRun
         if (!wasDown || awaitsChange || !diagnosis.IsOutOfRemedies) exhaustedSince = SimTime.Never;
         else if (context.Chain.Sealed != diagnosedAt || exhaustedSince == SimTime.Never) exhaustedSince = now;
         diagnosedAt = context.Chain.Sealed;
-        // A run that ended during a spork would show a halt of finalization.
-        isHopeless = (cause is IncidentCause.OfflineNodes && returning.Length == 0)
-            || (wasDown && cause is not IncidentCause.RepairFailed
-                && context.Lasting?.PreventSeals(now, exhaustedSince) == true);
+
+        bool noNodeReturns = cause is IncidentCause.OfflineNodes && returning.Length == 0;
+        // A spork is always awaited, as a run that ended during one would show a halt of finalization.
+        bool isSporking = cause is IncidentCause.RepairFailed;
+        isHopeless = noNodeReturns
+            || (wasDown && !isSporking && context.Lasting?.PreventSeals(now, exhaustedSince) == true);
     }
 
     private void Resume(SimTime now)
@@ -191,7 +202,7 @@ internal sealed class RunbookRun
 
     private void GoOn(SimTime now)
     {
-        // The turns begin while a fix is awaited, as diverged nodes need none to be repaired.
+        // A repair in turn begins even while a fix is awaited, as diverged nodes can be repaired without it.
         while (!repairs.IsBusy(now) || (steps.TryPeek(out RunbookStep next) && next is RunbookStep.RepairInTurn))
         {
             if (!steps.TryDequeue(out RunbookStep step))
@@ -200,7 +211,7 @@ internal sealed class RunbookRun
                 return;
             }
 
-            repairs.Begin(now, step, cause!.Value, steps.Contains(RunbookStep.RepairInTurn));
+            repairs.Begin(now, step, cause!.Value, isSealing: steps.Contains(RunbookStep.RepairInTurn));
         }
     }
 

@@ -2,7 +2,7 @@ using FlowSim.Faults;
 
 namespace FlowSim.Upgrades;
 
-/// <summary>The restarts of selected nodes, which may keep them offline for a set time.</summary>
+/// <summary>A plan to take selected nodes offline: either repeatedly at random, or once, so that they return just at the upgrade.</summary>
 internal sealed record RestartPlan(NodeSet Nodes)
 {
     /// <summary>A node's mean time online between two restarts; null if it goes offline once, so that it returns at
@@ -28,8 +28,7 @@ internal sealed record RestartPlan(NodeSet Nodes)
 }
 
 /// <summary>Carries out a <see cref="RestartPlan"/>.</summary>
-/// <remarks>All draws are keyed by node and count, so they depend on neither the strategy nor the run's length. A
-/// restart is skipped if its node is down, but a time offline is not.</remarks>
+/// <remarks>All draws are keyed by node and count, so they depend on neither the strategy nor the run's length. A plain restart is skipped if its node is already down, but an outage of a set length is not.</remarks>
 /// <param name="blockTime">The target time between two blocks.</param>
 /// <param name="isUnaffected">Whether to skip a role's random restart at a given time.</param>
 internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context, SimDuration blockTime,
@@ -40,15 +39,19 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
     /// <summary>The height after which each node goes offline; null if it does not wait for one.</summary>
     private readonly Height?[] lastHeights = new Height?[context.Nodes.Count];
 
+    /// <summary>The length of each outage; zero for plain restarts.</summary>
     private SimDuration Lasting => plan.Lasting ?? SimDuration.Zero;
 
     public void Begin()
     {
         foreach (int node in plan.Nodes.Members)
         {
-            if (plan.MeanUptime is { } uptime) Await(EventTimes.OfCrashes(uptime), node, FirstReturn(node, uptime), 0);
-            else if (plan.UpgradeHeight is { } height) lastHeights[node] = LastHeight(node, height);
-            else context.Attend(RestoreRate.Before(plan.UpgradeTime, Lasting), node, now => Stop(now, node));
+            if (plan.MeanUptime is { } uptime)
+                Await(EventTimes.OfCrashes(uptime), node, FirstReturn(node, uptime), count: 0);
+            else if (plan.UpgradeHeight is { } height)
+                lastHeights[node] = LastHeight(node, height);
+            else
+                context.Attend(RestoreRate.Before(plan.UpgradeTime, Lasting), node, now => Stop(now, node));
         }
     }
 
@@ -117,12 +120,13 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
         context.Restarts.KeepOffline(lasting, now, node);
     }
 
-    /// <summary>Installs the new image on a returning node, if its operator takes the upgrade for done.</summary>
+    /// <summary>Installs the new image on a returning node, if its operator considers the upgrade done.</summary>
     private void Upgrade(SimTime now, int node)
     {
         if (plan.Image is not { } image) return;
         if (context.Nodes[node].Role is not (Role.Execution or Role.Verification)) return;
-        bool isDue = plan.MeanUptime is null || context.Chain.Final >= plan.UpgradeHeight;
+        bool returnsAtUpgrade = plan.MeanUptime is null;
+        bool isDue = returnsAtUpgrade || context.Chain.Final >= plan.UpgradeHeight;
         if (!isDue || context.Late.IsAbsent(node) || context.Installations.OnDisk(node) == image) return;
         if (context.Announcements.TryFollow(node, image, SimTime.Zero))
             context.Give(now, node, new NodeCommand.Install(image));

@@ -77,8 +77,8 @@ internal abstract record SpecifiedChange(int Image)
         int? oldest = null;
         for (int i = 0; i < images.Count && oldest != 0; i++)
         {
-            if (images[i].Meets(minimum)
-                && (oldest is not { } other || images[i].Version!.CompareTo(images[other].Version) < 0)) oldest = i;
+            if (!images[i].Meets(minimum)) continue;
+            if (oldest is not { } other || images[i].Version!.CompareTo(images[other].Version) < 0) oldest = i;
         }
 
         return oldest;
@@ -97,15 +97,23 @@ internal abstract record SpecifiedChange(int Image)
     private static IEnumerable<(ulong Version, int Image)> ImagesFor(IReadOnlyList<Image> images,
         IEnumerable<ulong> versions, Func<Image, VersionSupport> support, Func<ImageBehaviour, ulong?> condition)
     {
-        int before = 0;
+        int reference = 0;
         foreach (ulong version in versions)
         {
-            int[] able = [.. Enumerable.Range(0, images.Count).Where(i => support(images[i]).Reads(version))];
-            if (able.Length == 0) continue;
-            before = able[0] > before ? able[0] : able.FirstOrDefault(
-                i => images[i].Behaviours.Any(entry => condition(entry) == version),
-                able.Contains(before) ? before : able[0]);
-            yield return (version, before);
+            int[] supporting = [.. Enumerable.Range(0, images.Count).Where(i => support(images[i]).Reads(version))];
+            if (supporting.Length == 0) continue;
+            if (supporting[0] > reference)
+            {
+                reference = supporting[0];
+            }
+            else
+            {
+                int fallback = supporting.Contains(reference) ? reference : supporting[0];
+                reference = supporting.FirstOrDefault(
+                    i => images[i].Behaviours.Any(entry => condition(entry) == version), fallback);
+            }
+
+            yield return (version, reference);
         }
     }
 

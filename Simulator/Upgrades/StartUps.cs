@@ -14,12 +14,18 @@ internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, KeyedRandom random
         new(image.StartUp?.Value(draws.Draw(keys[node], Mix64.OfText(image.Name))) ?? 0);
 
     /// <summary>Whether a node started with an image at a given time has no start-up time left.</summary>
-    public bool IsOver(int node, Image image, SimTime at) => at == SimTime.Zero
-        || (Find(node, image) is { } launch ? launch.Ready <= at : TimeOf(node, image) == SimDuration.Zero);
+    public bool IsOver(int node, Image image, SimTime at)
+    {
+        if (at == SimTime.Zero) return true;
+        return Find(node, image) is { } launch ? launch.Ready <= at : TimeOf(node, image) == SimDuration.Zero;
+    }
 
     /// <summary>Launches a process; null if one with that image is starting up already.</summary>
-    public Launch? Begin(int node, Image image, SimTime now) =>
-        Find(node, image) is null ? launches[node] = new Launch(image, now + TimeOf(node, image)) : null;
+    public Launch? Begin(int node, Image image, SimTime now)
+    {
+        if (Find(node, image) is not null) return null;
+        return launches[node] = new Launch(image, now + TimeOf(node, image));
+    }
 
     /// <summary>When a node's launched process comes up; null if none is starting up.</summary>
     public SimTime? ReadyAt(int node) => launches[node]?.Ready;

@@ -73,14 +73,15 @@ internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBou
         StopControl next = WithBeacon(height, knowledge);
         if (next.Boundary.BeforeHeight is not { } stop || height < stop) return new StopStep(next, StopEffect.None);
 
-        BlockId? last = height == stop ? parent
-            : stop.Value == 0 ? null
-            : knowledge.FinalizedAt(new Height(stop.Value - 1));
+        BlockId? last = null;
+        if (height == stop) last = parent;
+        else if (stop.Value > 0) last = knowledge.FinalizedAt(new Height(stop.Value - 1));
         if (last is null) return new StopStep(next, StopEffect.Fail);
         next = next with { Boundary = next.Boundary with { LastBlock = last } };
         return knowledge.IsExecuted(parent) ? next.Stopped() : new StopStep(next, StopEffect.None);
     }
 
+    /// <summary>Handles an executed block: the node stops if it is the last one below the stop height.</summary>
     public StopStep Executed(BlockId block, Height height) =>
         !IsStopped && Boundary.LastBlock == block && Boundary.BeforeHeight == height.Next
             ? Stopped()
@@ -106,8 +107,8 @@ internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBou
         if (NodeVersion is null || BeaconSeen >= height) return this;
         if (knowledge.Highest(height) is not { } newest || BeaconSeen >= newest.SealHeight) return this;
         StopControl seen = this with { BeaconSeen = newest.SealHeight };
-        return seen.Changed(new StopBoundary(StopHeightIn(newest.Beacon), ExitsAtBoundary, StopSource.VersionBeacon))
-            ?? seen;
+        var requested = new StopBoundary(StopHeightIn(newest.Beacon), ExitsAtBoundary, StopSource.VersionBeacon);
+        return seen.Changed(requested) ?? seen;
     }
 
     /// <summary>Sets a new stop boundary; null if refused. An operator and a version beacon can move each other's stop
@@ -115,10 +116,9 @@ internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBou
     private StopControl? Changed(StopBoundary boundary)
     {
         if (IsStopped || Boundary.IsFixed) return null;
-        return Boundary.BeforeHeight is not { } stop || Boundary.Source == boundary.Source
-            || boundary.BeforeHeight < stop
-            ? this with { Boundary = boundary }
-            : null;
+        bool isAllowed = Boundary.BeforeHeight is not { } stop || Boundary.Source == boundary.Source
+            || boundary.BeforeHeight < stop;
+        return isAllowed ? this with { Boundary = boundary } : null;
     }
 }
 
@@ -138,11 +138,7 @@ internal enum StopSource : byte
 internal readonly record struct StopBoundary(
     Height? BeforeHeight, bool Exits, StopSource Source, bool IsFixed = false, BlockId? LastBlock = null);
 
-/// <summary>Which roles besides execution stop at a version boundary, and how many blocks past it.</summary>
-/// <param name="Collection">Collection nodes; null when beacons do not stop them.</param>
-/// <param name="Consensus">Consensus nodes; null when beacons do not stop them.</param>
-/// <param name="Verification">Verification nodes; null when beacons do not stop them.</param>
-/// <param name="Access">Access nodes; null when beacons do not stop them.</param>
+/// <summary>Which roles besides execution stop at a version boundary, and how many blocks past it. Null means that a role's nodes do not stop.</summary>
 internal sealed record RoleStops(
     StopRange? Collection = null, StopRange? Consensus = null, StopRange? Verification = null, StopRange? Access = null)
 {

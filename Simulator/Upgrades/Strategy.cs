@@ -2,7 +2,7 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Upgrades;
 
-/// <summary>An upgrade strategy: how nodes behave at an upcoming software change.</summary>
+/// <summary>An upgrade strategy: how nodes behave at an upcoming software change. Each strategy is a record below (or <see cref="CompiledTimeUpgrade"/>). A behaviour is a set of execution rules. A version beacon is a service event that lists version boundaries: heights from which nodes need a minimum software version.</summary>
 /// <remarks>An image's supported protocol state versions are a property of the image, and apply under every
 /// strategy.</remarks>
 internal abstract record Strategy
@@ -128,10 +128,12 @@ internal sealed record HeightCoordinatedUpgrade(
     public override IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.AskedFor(images, calls);
 
-    public override StopControl? StopOf(Role role, Image image, Rank rank) =>
-        role == Role.Execution ? new StopControl(image.Version)
-            : Others?.Find(role) is { } beyond ? new StopControl(image.Version) { Beyond = beyond.At(rank) }
-            : null;
+    public override StopControl? StopOf(Role role, Image image, Rank rank)
+    {
+        if (role == Role.Execution) return new StopControl(image.Version);
+        if (Others?.Find(role) is not { } beyond) return null;
+        return new StopControl(image.Version) { Beyond = beyond.At(rank) };
+    }
 
     /// <summary>The verifiers' stop-height flag, which operators set for the initial image and remove when they
     /// upgrade.</summary>
@@ -203,7 +205,7 @@ internal sealed record CompiledHeightUpgrade : Strategy
     /// <see cref="ForkSchedule"/>.</summary>
     public override IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) =>
-        new ForkSchedule(images, isByTime: false, _ => 0).Activations;
+        new ForkSchedule(images, isByTime: false, outAt: _ => 0).Activations;
 
     private sealed class ByHeight(Image image) : IBehaviours
     {
@@ -276,6 +278,7 @@ internal sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : St
     public override IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls)
     {
+        // The candidates: the first new version, the first that each image lacks, and those with rules of their own.
         SortedSet<ulong> versions =
         [
             KeyValueSnapshot.DefaultVersion + 1, .. images.Select(image => image.Protocol.NewestRead + 1),

@@ -3,19 +3,27 @@ namespace FlowSim.Upgrades;
 /// <summary>An image's role in the announced upgrade.</summary>
 internal enum ImageKind : byte
 {
+    /// <summary>Older than the version that the upgrade starts from.</summary>
     Outdated,
+
+    /// <summary>The version that the upgrade starts from (image 0), or any later one below the release.</summary>
     Previous,
+
     Release,
+
+    /// <summary>The image that replaces a faulty release.</summary>
     Fix,
 }
 
-/// <summary>Which version operators are told to run on which block.</summary>
+/// <summary>Which version operators who follow the runbook are told to run on which block. The activation is the block from which the release's rules apply. Operators may withdraw a faulty release until its fix, or call the upgrade off.</summary>
 /// <remarks>The plan follows from the announcement and the operators' decisions, never from an execution
 /// result.</remarks>
 internal sealed class VersionPlan
 {
     private readonly UpgradeSpec upgrade;
     private readonly Runbook runbook;
+
+    /// <summary>The change to the release's rules; null if the upgrade has no activation.</summary>
     private readonly SpecifiedChange? change;
 
     /// <summary>The view for which governance schedules the upgrade; null if it schedules none.</summary>
@@ -103,20 +111,19 @@ internal sealed class VersionPlan
     {
         if (IsActive(chain.Final)) return true;
         ulong blocks = (ulong)((Int128)chain.Final.Value * time.Nanoseconds / long.Max(1, now.Nanoseconds));
-        return change?.First(sporked) is { } height ? height.Value <= chain.Final.Value + blocks
-            : scheduled is not { } view || view.Value <= chain.FinalView.Value + blocks;
+        if (change?.First(sporked) is { } height) return height.Value <= chain.Final.Value + blocks;
+        return scheduled is not { } view || view.Value <= chain.FinalView.Value + blocks;
     }
 
     public ImageKind KindOf(int image)
     {
         if (image == runbook.Fix) return ImageKind.Fix;
-        if (image == runbook.Release || image == 0) return image == 0 ? ImageKind.Previous : ImageKind.Release;
-        int Against(int other) => upgrade.Images[image].Version is { } ownVersion
-            && upgrade.Images[other].Version is { } version
-            ? ownVersion.CompareTo(version)
-            : -1;
-        return Against(0) == 0 ? ImageKind.Previous : Against(runbook.Release) >= 0 ? ImageKind.Release
-            : Against(0) > 0 ? ImageKind.Previous : ImageKind.Outdated;
+        if (image == 0) return ImageKind.Previous;
+        if (image == runbook.Release) return ImageKind.Release;
+        int orderToFirst = CompareVersions(image, 0);
+        if (orderToFirst == 0) return ImageKind.Previous;
+        if (CompareVersions(image, runbook.Release) >= 0) return ImageKind.Release;
+        return orderToFirst > 0 ? ImageKind.Previous : ImageKind.Outdated;
     }
 
     /// <summary>Whether the announced upgrade allows this kind of image to execute or verify a result's
@@ -133,13 +140,24 @@ internal sealed class VersionPlan
     }
 
     /// <summary>The image for a node whose next block has the given height.</summary>
-    public int ImageFor(Height next, SimTime now) =>
-        Current(IsCalledOff || (!IsActive(next) && (!HasOldRules || now < FixAt)) ? 0 : runbook.Release, now);
+    public int ImageFor(Height next, SimTime now)
+    {
+        bool keepsPrevious = IsCalledOff || (!IsActive(next) && (!HasOldRules || now < FixAt));
+        return Current(keepsPrevious ? 0 : runbook.Release, now);
+    }
 
-    /// <summary>The image that operators actually install: its fix, once that has replaced it.</summary>
+    /// <summary>The image that operators actually install instead of the given one: its fix, once that is out.</summary>
     public int Current(int image, SimTime now)
     {
-        if (!(now >= FixAt)) return image;
-        return (image == 0 ? runbook.PreviousFix : null) ?? (image == runbook.Release ? runbook.Fix : null) ?? image;
+        bool isFixOut = now >= FixAt;
+        if (!isFixOut) return image;
+        if (image == 0 && runbook.PreviousFix is { } previousFix) return previousFix;
+        return image == runbook.Release && runbook.Fix is { } fix ? fix : image;
     }
+
+    /// <summary>Compares two images' versions. If either has none, the first counts as older.</summary>
+    private int CompareVersions(int image, int other) =>
+        upgrade.Images[image].Version is { } version && upgrade.Images[other].Version is { } otherVersion
+            ? version.CompareTo(otherVersion)
+            : -1;
 }

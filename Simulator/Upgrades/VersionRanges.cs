@@ -27,7 +27,7 @@ internal sealed class VersionRanges(Image image, VersionBoundary initial, Sealed
 /// most recently available one within the range, so a downgraded node gets its former image back.</remarks>
 internal sealed class AvailableImages(UpgradeSpec spec)
 {
-    private readonly List<(int Node, Choice Had)> installed = [];
+    private readonly List<(int Node, Choice Choice)> installed = [];
 
     /// <summary>Records an image installed by a rollout, a scripted action or a recovery.</summary>
     public void Installed(SimTime now, int node, int image) => installed.Add((node, new Choice(image, now)));
@@ -36,11 +36,12 @@ internal sealed class AvailableImages(UpgradeSpec spec)
     /// neither.</summary>
     public Choice? For(int node, VersionBoundary range, SimTime now)
     {
+        int initialImage = node < spec.Initial.Count ? spec.Initial[node] : 0;
         Choice[] all =
         [
-            new(0, SimTime.Zero), new(node < spec.Initial.Count ? spec.Initial[node] : 0, SimTime.Zero),
+            new(Image: 0, SimTime.Zero), new(initialImage, SimTime.Zero),
             .. spec.Releases.Select((release, index) => new Choice(release.Image, release.At, index)),
-            .. installed.Where(entry => entry.Node == node).Select(entry => entry.Had),
+            .. installed.Where(entry => entry.Node == node).Select(entry => entry.Choice),
         ];
         Choice[] suitable =
             [.. all.Where(choice => spec.Images[choice.Image].Fits(range)).OrderBy(choice => choice.Since)];

@@ -2,9 +2,8 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Verification;
 
-/// <summary>The unfinalized blocks of a verifier that starts on certified ones. Each fork assigns a result's chunks by
-/// its own first block with that result.</summary>
-/// <param name="disk">Has the ancestors of the blocks that are certified after a restart.</param>
+/// <summary>The certified but unfinalized blocks of a verifier that begins to verify a result once its block is certified, without waiting for finalization. On each fork, the first block that includes a result determines who verifies its chunks.</summary>
+/// <param name="disk">Provides the unfinalized blocks from before a restart, which new blocks may extend.</param>
 internal sealed class CertifiedBlocks(Disk disk)
 {
     private readonly List<Block> unfinalized = [.. disk.Proposals.Select(proposal => proposal.Block)];
@@ -44,6 +43,7 @@ internal sealed record EarlyWork(View Newest, BlockId[] Assigners, int[] Chunks)
 {
     public static readonly EarlyWork None = new(default, [], []);
 
+    /// <summary>Returns a copy that also records the assignment of the given block.</summary>
     public EarlyWork AssignedBy(Block block) =>
         new(block.View > Newest ? block.View : Newest, [.. Assigners, block.Id], Chunks);
 

@@ -1,6 +1,6 @@
 namespace FlowSim.Verification;
 
-/// <summary>An assigned chunk.</summary>
+/// <summary>A chunk that a verification node must verify, and the state of its request for the chunk's data.</summary>
 /// <param name="chunk">The chunk index.</param>
 internal sealed class ChunkJob(ExecutionResult result, int chunk)
 {
@@ -38,6 +38,8 @@ internal sealed class ChunkQueue(int workers)
     /// <summary>The chunks from the oldest in progress on. flow-go stores only the index of that one, and so repeats
     /// the later ones after a restart (module/jobqueue/consumer.go).</summary>
     private readonly Queue<ChunkJob> sinceOldest = new();
+
+    /// <summary>The number of active jobs whose data has not arrived.</summary>
     private int fetching;
 
     /// <summary>The chunks in progress, oldest first.</summary>
@@ -91,7 +93,7 @@ internal sealed class ChunkQueue(int workers)
         while (sinceOldest.TryPeek(out ChunkJob? oldest) && oldest.IsDone) sinceOldest.Dequeue();
     }
 
-    /// <summary>The chunks that a new process takes up.</summary>
+    /// <summary>The chunks that the next process must verify after a restart.</summary>
     public List<(ExecutionResult Result, int Chunk)> ToList(Height lastSealed)
     {
         var list = new List<(ExecutionResult, int)>();

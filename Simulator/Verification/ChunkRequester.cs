@@ -11,6 +11,9 @@ namespace FlowSim.Verification;
 /// </remarks>
 internal sealed class ChunkRequester
 {
+    /// <summary>Keys that make the samples of signers and of other executors independent.</summary>
+    private const ulong SignersKey = 1, OthersKey = 2;
+
     private readonly VerificationSpec spec;
     private readonly Roster roster;
     private readonly NodeId self;
@@ -33,6 +36,7 @@ internal sealed class ChunkRequester
     {
         long interval = spec.RequestInterval.Nanoseconds;
         long since = now.Nanoseconds - phase;
+        // Rounds down, also for an instant before the first tick.
         long ticks = since >= 0 ? since / interval : -1 - ((-since - 1) / interval);
         return new SimTime((ticks + 1) * interval + phase);
     }
@@ -61,14 +65,14 @@ internal sealed class ChunkRequester
         ResultRecord? file = files.Find(job.Result.Id);
         foreach (NodeId executor in roster.NodesOf(Role.Execution).Items())
         {
-            // As of the executed block, with any status (engine/verification/fetcher, requestChunkDataPack).
+            // flow-go asks any node that is listed at the executed block, whatever its status (engine/verification/fetcher, requestChunkDataPack).
             if (!Roster.IsListed(executor, job.Result.State)) continue;
             if (file?.IsSignedBy(executor) == true) targets.Add(executor);
             else if (!files.Contradicts(executor, job.Result)) others.Add(executor);
         }
 
-        Sample(targets, spec.RequestTargets, key, job.Attempts, 1);
-        Sample(others, spec.RequestTargets - targets.Count, key, job.Attempts, 2);
+        Sample(targets, spec.RequestTargets, key, job.Attempts, SignersKey);
+        Sample(others, spec.RequestTargets - targets.Count, key, job.Attempts, OthersKey);
         targets.AddRange(others);
     }
 

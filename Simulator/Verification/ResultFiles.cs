@@ -1,15 +1,13 @@
 namespace FlowSim.Verification;
 
-/// <summary>The results that a verification node has found in blocks, down to the sealed height.</summary>
+/// <summary>The results that a verification node has found in blocks, down to the sealed height. A record is early while only certified blocks, and no finalized one, include its result.</summary>
 internal sealed class ResultFiles
 {
     private readonly HeightQueue<ExecutionResult> byHeight = new();
     private IdMap<ResultRecord> files = new();
     private bool hasEarly;
 
-    /// <summary>Restores the persisted result records.</summary>
-    /// <param name="written">The records persisted before a restart.</param>
-    /// <param name="lastSeal">The newest finalized seal.</param>
+    /// <summary>Restores the records that were persisted before a restart.</summary>
     public ResultFiles(IReadOnlyList<ResultRecord> written, Seal lastSeal)
     {
         LastSeal = lastSeal;
@@ -21,7 +19,7 @@ internal sealed class ResultFiles
 
     public ResultRecord? Find(ResultId id) => files.Find(id.Value);
 
-    /// <summary>Finds a record in order to change it. One that a disk shares is copied first.</summary>
+    /// <summary>Finds a record in order to change it. One that is shared with a saved disk is copied first.</summary>
     public ResultRecord? Edit(ResultId id)
     {
         ResultRecord? file = Find(id);
@@ -32,7 +30,6 @@ internal sealed class ResultFiles
     public bool IsPast(ExecutionResult result) => result.Height <= LastSeal.Height;
 
     /// <summary>Records a result's receipts in a finalized block.</summary>
-    /// <param name="within">The block that includes them.</param>
     /// <returns>The result's record; null if an earlier finalized block has it, or its block is sealed.</returns>
     public ResultRecord? Take(ReceiptGroup group, BlockId within)
     {
@@ -57,7 +54,12 @@ internal sealed class ResultFiles
     {
         if (IsPast(group.Result)) return null;
         ResultRecord? file = Edit(group.Result.Id);
-        if (file is null) Add(file = new ResultRecord(group.Result, default) { Early = EarlyWork.None });
+        if (file is null)
+        {
+            file = new ResultRecord(group.Result, within: default) { Early = EarlyWork.None };
+            Add(file);
+        }
+
         file.AddExecutors(group.Executors);
         return file.Early is null ? null : file;
     }
@@ -156,10 +158,12 @@ internal sealed class ResultRecord(ExecutionResult result, BlockId within)
     }
 
     /// <summary>A disk's record without approvals or chunk faults.</summary>
-    public ResultRecord WithoutVerdicts() =>
-        this is { HasFault: false, Approvals: [], Withheld: [], Early: null } ? this
-        : new(Result, Within)
-        { executors = executors.Copy(), IsShared = true, Early = Early is null ? null : EarlyWork.None };
+    public ResultRecord WithoutVerdicts()
+    {
+        if (this is { HasFault: false, Approvals: [], Withheld: [], Early: null }) return this;
+        EarlyWork? early = Early is null ? null : EarlyWork.None;
+        return new(Result, Within) { executors = executors.Copy(), IsShared = true, Early = early };
+    }
 
     public ResultRecord Copy() => new(Result, Within)
     { executors = executors.Copy(), HasFault = HasFault, Approvals = Approvals, Withheld = Withheld, Early = Early };

@@ -7,7 +7,7 @@ namespace FlowSim.Verification;
 /// <summary>A verification node: re-executes its assigned chunks of finalized results, and approves those that match.
 /// </summary>
 /// <remarks>
-/// flow-go engine/verification. Each chunk is verified independently, from its claimed start state. On a chunk fault
+/// flow-go engine/verification. A chunk is assigned, queued, given to a worker, fetched from an execution node, re-executed and judged. Each chunk is verified independently, from its claimed start state. On a chunk fault
 /// the node sends nothing, and never rechecks the chunk. It ignores pushed receipts and takes results from finalized
 /// blocks. With <c>StartsWhenCertified</c>, it also follows the assignment of each certified fork. Finalization then
 /// adds the chunks that are still missing, so the setting may change at any restart.
@@ -22,7 +22,10 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     private readonly ChunkQueue queue;
     private readonly ChunkRequester requester;
     private readonly ChunkStop stop;
+
+    /// <summary>Null unless the node starts on certified blocks.</summary>
     private readonly CertifiedBlocks? certified;
+
     private readonly EngineAlarm alarm = new();
     private readonly List<ExecutionResult> withholding = [];
     private readonly List<ChunkJob> past = [];
@@ -68,11 +71,19 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
 
     /// <summary>The state to persist. Until the engine has started, the unfinished chunks are those loaded from
     /// disk.</summary>
-    public object? Saved => (hasStarted
-        ? new VerificationDisk(files.ToList(), [.. queue.ToList(files.LastSeal.Height), .. left], files.LastSeal,
-            faults)
-        : new VerificationDisk(files.ToList(), unfinished, files.LastSeal, faults, isToRepeat)) with
-    { HasMoreWorkers = hasMoreWorkers };
+    public object? Saved
+    {
+        get
+        {
+            List<ResultRecord> records = files.ToList();
+            IReadOnlyList<(ExecutionResult Result, int Chunk)> chunks = unfinished;
+            if (hasStarted) chunks = [.. queue.ToList(files.LastSeal.Height), .. left];
+            return new VerificationDisk(records, chunks, files.LastSeal, faults, IsToRepeat: isToRepeat && !hasStarted)
+            {
+                HasMoreWorkers = hasMoreWorkers,
+            };
+        }
+    }
 
     /// <summary>How many chunk faults the node has logged.</summary>
     internal int Faults => faults;
@@ -125,7 +136,8 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
         {
             if (files.Take(group, block.Id) is not { } file) continue;
             machine.Host?.Sees(block, file.Result.Height);
-            if (file.Early?.Assigners.Contains(block.Id) is not true) Assign(file, block.Id, into);
+            bool wasAssignedWhenCertified = file.Early?.Assigners.Contains(block.Id) is true;
+            if (!wasAssignedWhenCertified) Assign(file, block.Id, into);
             file.Early = null;
         }
 
@@ -204,7 +216,7 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
         _ => FilterResult.NothingEver,
     };
 
-    /// <summary>Gives a chunk up if its block is sealed, or its result is orphaned.</summary>
+    /// <summary>Drops a chunk if its block is sealed, or its result is orphaned.</summary>
     private bool TryDrop(ChunkJob job) => files.IsPast(job.Result) || files.TryWithdraw(job, newest.View);
 
     /// <summary>Queues the chunks that a block assigns to this node, unless another fork has done so.</summary>
@@ -267,7 +279,6 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     /// <summary>Compares a re-executed chunk with its claimed outcome: reports a chunk fault, or publishes or withholds
     /// an approval.</summary>
     /// <param name="outcome">The outcome that the node computed.</param>
-    /// <param name="into">Receives the verdict.</param>
     private void Judge(ExecutionResult result, Chunk chunk, ChunkOutcome outcome, Effects into)
     {
         ResultRecord? file = files.Edit(result.Id);
@@ -316,6 +327,7 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
             }
 
             file?.Withheld = [];
+            // These approvals may unblock a result that the loop has passed, so it starts again.
             i = -1;
         }
     }

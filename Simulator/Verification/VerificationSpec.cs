@@ -60,9 +60,16 @@ internal sealed record VerificationDisk(
     /// <summary>Whether the node's operator has lifted the limit on chunk workers.</summary>
     public bool HasMoreWorkers { get; init; }
 
-    public object Repaired(Remedy what) => what == Remedy.VerifyAgain
-        ? this with { Files = [.. Files.Select(file => file.WithoutVerdicts())], Unfinished = [], IsToRepeat = true }
-        : this with { HasMoreWorkers = HasMoreWorkers || what == Remedy.MoreChunkWorkers };
+    public object Repaired(Remedy what)
+    {
+        if (what == Remedy.VerifyAgain)
+        {
+            IReadOnlyList<ResultRecord> records = [.. Files.Select(file => file.WithoutVerdicts())];
+            return this with { Files = records, Unfinished = [], IsToRepeat = true };
+        }
+
+        return this with { HasMoreWorkers = HasMoreWorkers || what == Remedy.MoreChunkWorkers };
+    }
 
     /// <summary>The state before a node's first start. flow-go's block consumer begins above the sealed block, so the
     /// node has to verify the results in its snapshot.</summary>
@@ -76,6 +83,6 @@ internal sealed record VerificationDisk(
             foreach (ReceiptGroup group in payload.ReceiptGroups) files.Take(group, block.Id);
         }
 
-        return new(files.ToList(), [], files.LastSeal, IsToRepeat: true);
+        return new(files.ToList(), Unfinished: [], files.LastSeal, IsToRepeat: true);
     }
 }

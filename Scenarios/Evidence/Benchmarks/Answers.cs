@@ -60,15 +60,14 @@ internal sealed class AnswerWork(WorkOrder order) : IWork
 
     public string Do(string piece, CancellationToken cancel)
     {
-        Selection selection = new(null, null, null)
+        Selection selection = new(Scenario: null, Set: null, Seed: null)
         {
             FirstSeeds = order.Text.Length == 0 ? null : int.Parse(order.Text, CultureInfo.InvariantCulture),
         };
         using StringWriter output = new();
-        RunOptions options = new(
-            piece, selection, Path.Combine(Path.GetDirectoryName(piece)!, "results"), 1,
-            IsFresh: false, ChecksInvariants: true);
-        int code = new RunCommand(options, output, output, null).Run(cancel);
+        string results = Path.Combine(Path.GetDirectoryName(piece)!, "results");
+        RunOptions options = new(piece, selection, results, Workers: 1, IsFresh: false, ChecksInvariants: true);
+        int code = new RunCommand(options, output, error: output, columns: null).Run(cancel);
         return code == ExitCode.Ok ? "{}" : throw new ScenarioException($"run failed ({code}): {output}");
     }
 }

@@ -6,7 +6,7 @@ using static FlowSim.Scenarios.Evidence.Benchmarks.Bench;
 
 namespace FlowSim.Scenarios.Evidence.Benchmarks;
 
-/// <summary>The single-threaded benchmarks.</summary>
+/// <summary>The single-threaded benchmarks: the speed of consensus by committee size, memory by run length, the event queue alone, an extrapolated week of mainnet, all five roles, and whole commands. Each gives one table.</summary>
 /// <remarks>Repeats are interleaved, so that a temporary slowdown of the machine affects all values equally.</remarks>
 /// <param name="report">Receives progress messages.</param>
 internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationToken cancel)
@@ -18,33 +18,40 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
     private readonly Dictionary<Point, List<RunCost>> costs = [];
     private readonly Dictionary<int, List<double>> queueRates = [];
 
-    /// <summary>
-    /// What is simulated. <c>Shipped</c> has flow-go's default flags, and <c>Short</c> and <c>Long</c> are the two run
-    /// lengths whose memory use is compared.
-    /// </summary>
+    /// <summary>What is simulated.</summary>
     private enum Setup
     {
+        /// <summary>No faults, and a timeout so long that no node times out.</summary>
         Healthy,
+
         Offline,
+
+        /// <summary>No faults, with flow-go's default flags.</summary>
         Shipped,
+
         Mainnet,
+
+        /// <summary>The shorter of the two runs whose memory use is compared.</summary>
         Short,
+
         Long,
     }
 
-    /// <summary>Measures everything.</summary>
-    /// <returns>The sections of the report.</returns>
+    /// <summary>Measures everything, and returns the tables of the report.</summary>
     public IReadOnlyList<BenchTable> Run()
     {
         report("warming up");
         foreach (bool checksInvariants in (bool[])[true, false])
         {
-            MeasuredRun.Measure(BenchNetwork.Build(64, plan.ViewsOf(64, false), 1), checksInvariants, cancel);
-            MeasuredRun.Measure(BenchNetwork.Build(64, plan.ViewsOf(64, true), 1, BenchPlan.OfflineShare),
-                checksInvariants, cancel);
+            foreach (bool withFaults in (bool[])[false, true])
+            {
+                double offline = withFaults ? BenchPlan.OfflineShare : 0;
+                RunSpec spec = BenchNetwork.Build(nodes: 64, plan.ViewsOf(nodes: 64, withFaults), seed: 1, offline);
+                MeasuredRun.Measure(spec, checksInvariants, cancel);
+            }
         }
 
-        HoldLoop.EventsPerSecond(100, plan.HoldEvents / 4, 1);
+        HoldLoop.EventsPerSecond(pending: 100, plan.HoldEvents / 4, seed: 1);
         Point[] points = [.. Points()];
         for (int repeat = 1; repeat <= plan.Repeats; repeat++)
         {
@@ -55,7 +62,7 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         }
 
         report("memory");
-        foreach (Setup kind in (Setup[])[Setup.Short, Setup.Long]) Measure(new Point(kind, MemoryNodes, true), 1);
+        foreach (Setup kind in (Setup[])[Setup.Short, Setup.Long]) Measure(MemoryConfiguration(kind), seed: 1);
         report("all five roles");
         BenchTable roles = new RolesBench(plan, cancel).Table();
         report("end-to-end runs");
@@ -67,15 +74,20 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         ];
     }
 
-    private IEnumerable<Point> Points() =>
-        from sizes in (IEnumerable<(Setup Setup, IReadOnlyList<int> Nodes)>)
-            [
-                (Setup.Healthy, plan.Sizes), (Setup.Offline, plan.OfflineSizes), (Setup.Shipped, plan.ShippedSizes),
-                (Setup.Mainnet, [BenchPlan.MainnetNodes]),
-            ]
-        from nodes in sizes.Nodes
-        from checksInvariants in (bool[])[true, false]
-        select new Point(sizes.Setup, nodes, checksInvariants);
+    private IEnumerable<Point> Points()
+    {
+        (Setup Setup, IReadOnlyList<int> Nodes)[] sizesBySetup =
+        [
+            (Setup.Healthy, plan.Sizes), (Setup.Offline, plan.OfflineSizes), (Setup.Shipped, plan.ShippedSizes),
+            (Setup.Mainnet, [BenchPlan.MainnetNodes]),
+        ];
+        return from sizes in sizesBySetup
+               from nodes in sizes.Nodes
+               from checksInvariants in (bool[])[true, false]
+               select new Point(sizes.Setup, nodes, checksInvariants);
+    }
+
+    private static Point MemoryConfiguration(Setup kind) => new(kind, MemoryNodes, ChecksInvariants: true);
 
     private void Measure(Point point, ulong seed)
     {
@@ -101,8 +113,11 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
             _ => ("shipped", "No faults, flow-go's default flags: some distant nodes time out in the longest views"),
         };
         List<IReadOnlyList<object>> rows = [.. PointsOf(kind).Select(Row)];
-        (string Checks, string? Exponent)[] growth =
-            kind == Setup.Shipped ? [] : [("on", GrowthExponent(kind, true)), ("off", GrowthExponent(kind, false))];
+        (string Checks, string? Exponent)[] growth = kind == Setup.Shipped ? [] :
+        [
+            ("on", GrowthExponent(kind, checksInvariants: true)),
+            ("off", GrowthExponent(kind, checksInvariants: false)),
+        ];
         return new BenchTable(name, title,
             [
                 "nodes", "checks", "views", "1000 messages/CPU-s", "1000 events/CPU-s", "CPU us/block",
@@ -131,16 +146,23 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         ];
     }
 
-    private string? GrowthExponent(Setup kind, bool checksInvariants) =>
-        PowerLaw.Exponent([.. PointsOf(kind).Where(point => point.ChecksInvariants == checksInvariants).SelectMany(
-            point => costs[point], (point, run) => ((double)point.Nodes, run.MicrosecondsPerDecision))])?.ToText(3);
+    /// <summary>The exponent of a power law fitted to the CPU time per block over the committee size, as text.</summary>
+    private string? GrowthExponent(Setup kind, bool checksInvariants)
+    {
+        IEnumerable<(double, double)> costBySize =
+            from point in PointsOf(kind)
+            where point.ChecksInvariants == checksInvariants
+            from run in costs[point]
+            select ((double)point.Nodes, run.MicrosecondsPerDecision);
+        return PowerLaw.Exponent([.. costBySize])?.ToText(3);
+    }
 
     private BenchTable MemoryTable()
     {
         List<IReadOnlyList<object>> rows = [];
         foreach (Setup kind in (Setup[])[Setup.Short, Setup.Long])
         {
-            RunCost run = costs[new Point(kind, MemoryNodes, true)][0];
+            RunCost run = OnlyRunOf(kind);
             rows.Add(
             [
                 MemoryNodes, run.Decisions, Over([run], r => r.Memory.ManagedPeak / 1e6),
@@ -148,8 +170,7 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
             ]);
         }
 
-        long heapGrowth = costs[new Point(Setup.Long, MemoryNodes, true)][0].Memory.Live
-            - costs[new Point(Setup.Short, MemoryNodes, true)][0].Memory.Live;
+        long heapGrowth = OnlyRunOf(Setup.Long).Memory.Live - OnlyRunOf(Setup.Short).Memory.Live;
         string megabytes = FormattableString.Invariant($"{heapGrowth / 1e6:+0.00;-0.00} MB");
         return new BenchTable("memory", "Memory use by run length, checks on",
             ["nodes", "blocks", "peak heap MB", "live heap MB", "peak RSS MB"], rows,
@@ -161,6 +182,8 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
             TerminalNotes =
                 [$"live heap growth: {megabytes} (a run retains 4,096 finalized heights and up to 20,000 view rows)"],
         };
+
+        RunCost OnlyRunOf(Setup kind) => costs[MemoryConfiguration(kind)][0];
     }
 
     private BenchTable QueueTable()
@@ -233,7 +256,8 @@ internal sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
     public BenchTable Table()
     {
         // Warm up, or the first row would include JIT compilation of the non-consensus roles.
-        MeasuredRun.Measure(Spec("mainnet-2025", Math.Min(plan.RolesViews, WarmupViews), 1), true, cancel);
+        RunSpec warmup = Spec("mainnet-2025", Math.Min(plan.RolesViews, WarmupViews), seed: 1);
+        MeasuredRun.Measure(warmup, checksInvariants: true, cancel);
         List<IReadOnlyList<object>> rows = [];
         foreach (string profile in (string[])["mainnet-2025", "hundreds-each"])
         {
@@ -260,7 +284,7 @@ internal sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
         for (int repeat = 1; repeat <= plan.LongRepeats; repeat++)
         {
             spec = Spec(profile, views, repeat);
-            runs.Add(MeasuredRun.Measure(spec, true, cancel));
+            runs.Add(MeasuredRun.Measure(spec, checksInvariants: true, cancel));
         }
 
         if (views == plan.RolesViews) notes.Add($"{profile}: {DescribeMessageMix(runs[^1])}");
@@ -322,7 +346,9 @@ internal static class HoldLoop
         return events / (Environment.CpuUsage.TotalTime - start).TotalSeconds;
     }
 
-    private static void Push(EventScheduler scheduler, Quantiles delays, KeyedRandom.Purpose delay) => scheduler.Push(
-        scheduler.Now + new SimDuration(delays.Value(delay.Draw((ulong)scheduler.Pushed))),
-        EventClass.Arrival, 0, 0, null);
+    private static void Push(EventScheduler scheduler, Quantiles delays, KeyedRandom.Purpose delay)
+    {
+        SimTime at = scheduler.Now + new SimDuration(delays.Value(delay.Draw((ulong)scheduler.Pushed)));
+        scheduler.Push(at, EventClass.Arrival, node: 0, from: 0, payload: null);
+    }
 }

@@ -66,7 +66,12 @@ internal sealed class BenchCommand(BenchOptions options, TextWriter output, Text
         Machine.Here.Write(output);
         output.Write("\nMethod\n");
         foreach (string line in Method) output.Write($"  {line}\n");
-        BenchPlan plan = options.IsQuick ? BenchPlan.Quick : options.IsFull ? BenchPlan.Default : BenchPlan.Short;
+        BenchPlan plan = options switch
+        {
+            { IsQuick: true } => BenchPlan.Quick,
+            { IsFull: true } => BenchPlan.Default,
+            _ => BenchPlan.Short,
+        };
         List<BenchTable> tables = [.. new Bench(plan, ReportProgress, cancel).Run()];
         if (options.WithParallel) tables.Add(ParallelRuns.Measure(options.IsQuick ? plan : BenchPlan.Default, cancel));
         if (options.WithWeek) tables.Add(WholeWeek.Measure(cancel));
@@ -107,21 +112,19 @@ internal sealed record BenchPlan(
     long Messages, long MinViews, long MemoryViews, long WeekViews, long HoldEvents, long RolesViews,
     int Rounds, IReadOnlyList<string> AnswerFiles, int? AnswerSeeds = null)
 {
-    /// <summary>
-    /// Mainnet's number of consensus nodes, and of views per week (Scenarios/Profiles/mainnet-2024.yaml).
-    /// </summary>
+    /// <summary>Mainnet's number of consensus nodes (Scenarios/Profiles/mainnet-2024.yaml).</summary>
     public const int MainnetNodes = 94;
 
-    /// <inheritdoc cref="MainnetNodes"/>
     public const long WeekOfViews = 756_000;
 
     /// <summary>The share of offline nodes in the measurements with faults.</summary>
     public const double OfflineShare = 0.15;
 
     /// <summary>The plan of <c>--full</c>: several minutes.</summary>
-    public static readonly BenchPlan Default =
-        new([64, 100, 128, 256, 512, 1024], [64, 100, 128, 256], [100, 512], 3, 1_500_000, 30, 22_000, 15_000,
-            5_000_000, 500, 12, ["compare.yaml", "transactions.yaml"]);
+    public static readonly BenchPlan Default = new(
+        Sizes: [64, 100, 128, 256, 512, 1024], OfflineSizes: [64, 100, 128, 256], ShippedSizes: [100, 512],
+        Repeats: 3, Messages: 1_500_000, MinViews: 30, MemoryViews: 22_000, WeekViews: 15_000, HoldEvents: 5_000_000,
+        RolesViews: 500, Rounds: 12, AnswerFiles: ["compare.yaml", "transactions.yaml"]);
 
     /// <summary>The default plan, about a minute: the sections and rows of <c>--full</c>, from shorter runs.</summary>
     /// <remarks>
@@ -138,8 +141,9 @@ internal sealed record BenchPlan(
 
     /// <summary>The smoke test: takes seconds, and says little about speed.</summary>
     public static readonly BenchPlan Quick = new(
-        [16, 32, 64], [16, 32], [16], Repeats: 2, Messages: 5_000, MinViews: 20, MemoryViews: 100, WeekViews: 100,
-        HoldEvents: 100_000, RolesViews: 10, Rounds: 2, ["compare.yaml"], AnswerSeeds: 1);
+        Sizes: [16, 32, 64], OfflineSizes: [16, 32], ShippedSizes: [16],
+        Repeats: 2, Messages: 5_000, MinViews: 20, MemoryViews: 100, WeekViews: 100, HoldEvents: 100_000,
+        RolesViews: 10, Rounds: 2, AnswerFiles: ["compare.yaml"], AnswerSeeds: 1);
 
     /// <summary>Repeats of the five-role, end-to-end and upgrade runs.</summary>
     public int LongRepeats => RepeatsOfLongRuns ?? Repeats;
@@ -254,6 +258,9 @@ internal sealed record Spread(double Median, double Min, double Max, int N)
     /// <summary>The median and range as text, as in <c>1,020 (998..1,031)</c>.</summary>
     public string Text => Min.Equals(Max) ? Round(Median) : $"{Round(Median)} ({Round(Min)}..{Round(Max)})";
 
-    private static string Round(double value) => value.ToString(
-        Math.Abs(value) >= 100 ? "N0" : Math.Abs(value) >= 10 ? "N1" : "N2", CultureInfo.InvariantCulture);
+    private static string Round(double value)
+    {
+        string format = Math.Abs(value) switch { >= 100 => "N0", >= 10 => "N1", _ => "N2" };
+        return value.ToString(format, CultureInfo.InvariantCulture);
+    }
 }

@@ -26,7 +26,7 @@ internal static class MeasuredRun
     /// <summary>Simulates a run without measuring its cost; the parallel benchmark times it itself.</summary>
     public static RunResult Run(RunSpec spec, bool checksInvariants, IProbe? extraProbe, CancellationToken cancel)
     {
-        var observer = new RunObserver(new RunKey("bench", "bench", spec.Seed), spec, 0);
+        var observer = new RunObserver(new RunKey("bench", "bench", spec.Seed), spec, warmupViews: 0);
         List<IProbe> probes = [observer];
         if (checksInvariants) probes.AddRange(OracleCatalogue.All(spec));
         if (extraProbe is not null) probes.Add(extraProbe);
@@ -147,7 +147,7 @@ internal static class WholeWeek
     public static BenchTable Measure(CancellationToken cancel)
     {
         RunCost run = MeasuredRun.Measure(
-            BenchNetwork.Build(BenchPlan.MainnetNodes, BenchPlan.WeekOfViews, 1), checksInvariants: true, cancel);
+            BenchNetwork.Build(BenchPlan.MainnetNodes, BenchPlan.WeekOfViews, seed: 1), checksInvariants: true, cancel);
         string days = (run.SimulatedSeconds / 86_400).ToString("F3", CultureInfo.InvariantCulture);
         return new BenchTable("whole-week", "A full week of mainnet, checks on",
             ["simulated days", "messages", "blocks", "CPU minutes", "1000 messages/CPU-s", "peak heap MB",

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using System.Threading;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Workers;
+using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Benchmarks;
 
@@ -28,8 +29,9 @@ internal static class ParallelRuns
         try
         {
             string pinning = PinToCores(workers);
-            Rounds runs = new(workers, new BenchJob(plan.WeekViews, 0, 1), cancel);
-            Rounds queues = new(workers, new BenchJob(0, QueueLengthFactor * plan.HoldEvents, 1), cancel);
+            Rounds runs = new(workers, new BenchJob(plan.WeekViews, HoldEvents: 0, Seed: 1), cancel);
+            Rounds queues =
+                new(workers, new BenchJob(RunViews: 0, QueueLengthFactor * plan.HoldEvents, Seed: 1), cancel);
             for (int round = 0; round < plan.Rounds; round++)
             {
                 runs.Next();
@@ -60,6 +62,7 @@ internal static class ParallelRuns
         }
     }
 
+    /// <summary>Pins each worker to its own core, if possible, and returns what was done, in words.</summary>
     private static string PinToCores(Worker[] workers)
     {
         if (Cores.Usable.Count < Workers)
@@ -119,6 +122,7 @@ internal static class ParallelRuns
             WorkerPool.Share([.. Enumerable.Range(0, Workers)], Workers, (slot, _, stop) =>
             {
                 speeds[slot] = BenchWork.Ask(workers[slot], job, stop);
+                // Retires the slot, so that each worker gets exactly one job.
                 return false;
             }, cancel);
             return speeds;
@@ -184,8 +188,11 @@ internal sealed record BenchJob(long RunViews, long HoldEvents, ulong Seed)
             (Environment.CpuUsage.TotalTime - cpu).TotalSeconds);
     }
 
-    private long SimulateMessages(CancellationToken cancel) => MeasuredRun.Run(
-        BenchNetwork.Build(BenchPlan.MainnetNodes, RunViews, Seed), checksInvariants: true, null, cancel).ByKind.Sum();
+    private long SimulateMessages(CancellationToken cancel)
+    {
+        RunSpec spec = BenchNetwork.Build(BenchPlan.MainnetNodes, RunViews, Seed);
+        return MeasuredRun.Run(spec, checksInvariants: true, extraProbe: null, cancel).ByKind.Sum();
+    }
 
     private long ProcessEvents()
     {
@@ -202,7 +209,7 @@ internal sealed record Speed(long Units, double WallSeconds, double CpuSeconds)
     /// <summary>Units per second of wall-clock time.</summary>
     public double Rate => Units / WallSeconds;
 
-    /// <summary>Processor time per unit, ns.</summary>
+    /// <summary>Processor time per unit, in nanoseconds.</summary>
     public double Cost => CpuSeconds * 1e9 / Units;
 }
 

@@ -14,7 +14,7 @@ internal static class UpgradeBench
     public static BenchTable Measure(int repeats, bool isSmall, CancellationToken cancel)
     {
         RunSpec[] specs = [.. Specs(isSmall).Take(repeats)];
-        RunCost[] runs = [.. specs.Select(spec => MeasuredRun.Measure(spec, true, cancel))];
+        RunCost[] runs = [.. specs.Select(spec => MeasuredRun.Measure(spec, checksInvariants: true, cancel))];
         return new BenchTable("upgrade", "A staged upgrade across an epoch switchover, all five roles, checks on",
             [
                 "nodes", "simulated s", "blocks", "messages/block", "CPU-s", "1000 messages/CPU-s", "peak heap MB",

@@ -1,7 +1,6 @@
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Compares results field by field and counts the outcomes; reports the first mismatches, and what cannot be
-/// replayed.</summary>
+/// <summary>Compares FlowSim's outputs with flow-go's recorded ones, field by field, and counts the outcomes. It reports the first mismatches, and what cannot be replayed. A recording consists of cases, and a case of steps; messages name all three.</summary>
 /// <remarks>Floating-point numbers are compared bitwise, so a zero's sign or a last digit counts.</remarks>
 internal sealed class Comparison(TextWriter output, TextWriter error)
 {
@@ -115,8 +114,14 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     public void Near(string field, decimal? expected, decimal? actual, decimal tolerance)
     {
         bool same = expected - actual is { } deviation ? Math.Abs(deviation) <= tolerance : expected == actual;
-        Record(field, same, expected, same || actual is null || tolerance == 0 ? actual
-            : string.Create(CultureInfo.InvariantCulture, $"{actual:0.#########} (tolerance {tolerance:0.######})"));
+        object? shown = actual;
+        if (!same && actual is not null && tolerance != 0)
+        {
+            shown = string.Create(
+                CultureInfo.InvariantCulture, $"{actual:0.#########} (tolerance {tolerance:0.######})");
+        }
+
+        Record(field, same, expected, shown);
     }
 
     /// <summary>Reports a documented difference of the case from flow-go. It does not fail the replay.</summary>
@@ -130,9 +135,15 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     public void Remark(string what) => output.Write($"note: {recording}: case {name}: {what}\n");
 
     /// <summary>The replay's current position, for messages.</summary>
-    private string Place => !insideCase ? recording
-        : step == 0 && stepNoun is not "step" ? $"{recording}: case {name}"
-        : string.Create(CultureInfo.InvariantCulture, $"{recording}: case {name} {stepNoun} {step}");
+    private string Place
+    {
+        get
+        {
+            if (!insideCase) return recording;
+            if (step == 0 && stepNoun is not "step") return $"{recording}: case {name}";
+            return string.Create(CultureInfo.InvariantCulture, $"{recording}: case {name} {stepNoun} {step}");
+        }
+    }
 
     private void Record(string field, bool same, object? expected, object? actual)
     {

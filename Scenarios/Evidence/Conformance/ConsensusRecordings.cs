@@ -55,7 +55,8 @@ internal sealed class ConsensusRecordings : IRunRecordings
     {
         var log = new ViewLog();
         _ = Simulation.Run(spec, [log], AsRecorded);
-        decimal allowed = WritesPerView * spec.Processing.Persist.Tail[^1] / 1e9m;
+        long slowestWriteNanoseconds = spec.Processing.Persist.Tail[^1];
+        decimal allowed = WritesPerView * slowestWriteNanoseconds / 1e9m;
         List<decimal> deviations = [];
         foreach (RecordedRow row in rows)
         {
@@ -75,8 +76,10 @@ internal sealed class ConsensusRecordings : IRunRecordings
                 CompareTime("finality", actual.MeanFinality),
             }.Max());
 
-            void CompareCount(string column, decimal? count) => comparison.Near(column, row.Number(column), count, 0);
+            void CompareCount(string column, decimal? count) =>
+                comparison.Near(column, row.Number(column), count, tolerance: 0);
 
+            // Returns a deviation that disk writes can explain. Any other is reported as a mismatch, and returns 0.
             decimal CompareTime(string column, decimal? seconds)
             {
                 decimal? recorded = row.Number(column);

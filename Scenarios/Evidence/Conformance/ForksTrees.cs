@@ -122,7 +122,7 @@ internal sealed class RecordedTree
     private Block Add(JsonElement json)
     {
         var qc = QuorumCertificate.Trusted(json.View("qcView"), IdOf(json.Text("qcBlock")));
-        var block = new Block(IdOf(json.Text("id")), json.View("view"), default, qc, default);
+        var block = new Block(IdOf(json.Text("id")), json.View("view"), Height: default, qc, Proposer: default);
         blocks.Add(block);
         return block;
     }
@@ -155,7 +155,7 @@ internal sealed class LeaderSequences : IRecordings
         for (int i = 0; i < count; i++) leaders.Add(epochs.Leader(new View(first.Value + (ulong)i))!.Value.Index);
         comparison.Same("leaderIndexes", testCase.Get("leaderIndexes"), leaders);
         foreach (JsonElement view in testCase.Get("viewsOutOfRange").EnumerateArray())
-            comparison.Same("viewsOutOfRange", true, epochs.Leader(new View(view.GetUInt64())) is null);
+            comparison.Same("viewsOutOfRange", expected: true, epochs.Leader(new View(view.GetUInt64())) is null);
     }
 
     /// <summary>An epoch whose members are numbered in the recorded weights' order; null if invalid.</summary>
@@ -163,14 +163,15 @@ internal sealed class LeaderSequences : IRecordings
     {
         View first = testCase.View("firstView");
         List<CommitteeMember> members = [.. testCase.Get("weights").EnumerateArray()
-            .Select((weight, node) => new CommitteeMember(new NodeId(node), weight.GetUInt64(), false))];
+            .Select((weight, node) => new CommitteeMember(new NodeId(node), weight.GetUInt64(), HasBeaconKey: false))];
         var final = new View(first.Value + testCase.Unsigned("count") - 1);
         if (final < first) return null;
         try
         {
             var committee = Committee.Of(members, members.Count);
             var leaders = new LeaderSelection(source, testCase.Bytes("customizer_hex"), committee.Weights, first);
-            return new KnownEpochs([new CommittedEpoch(new EpochTiming(first, final, 0, 0), committee, leaders)]);
+            var timing = new EpochTiming(first, final, TargetDurationSeconds: 0, TargetEndTimeSeconds: 0);
+            return new KnownEpochs([new CommittedEpoch(timing, committee, leaders)]);
         }
         catch (ArgumentException)
         {

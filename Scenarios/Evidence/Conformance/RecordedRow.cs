@@ -14,10 +14,12 @@ internal sealed class RecordedRow(string file, int line, string[] columns, strin
         {
             if (string.IsNullOrWhiteSpace(lines[i])) continue;
             string[] cells = [.. lines[i].Split(',').Select(cell => cell.Trim().Trim('"'))];
-            var row = new RecordedRow(Path.GetFileName(path), i + 1, columns ??= cells, cells);
+            bool isHeader = columns is null;
+            columns ??= cells;
+            var row = new RecordedRow(Path.GetFileName(path), line: i + 1, columns, cells);
             if (cells.Length != columns.Length)
                 throw row.Wrong(FormattableString.Invariant($"{cells.Length} cells for {columns.Length} columns"));
-            if (!ReferenceEquals(cells, columns)) rows.Add(row);
+            if (!isHeader) rows.Add(row);
         }
 
         return rows;
@@ -25,15 +27,22 @@ internal sealed class RecordedRow(string file, int line, string[] columns, strin
 
     /// <summary>A cell's text.</summary>
     /// <exception cref="RecordingException">There is no such column.</exception>
-    public string Text(string column) => Array.IndexOf(columns, column) is var at and >= 0
-        ? cells[at]
-        : throw Wrong($"column {column} is missing; the first line must name the columns, separated by commas");
+    public string Text(string column)
+    {
+        int index = Array.IndexOf(columns, column);
+        if (index >= 0) return cells[index];
+        throw Wrong($"column {column} is missing; the first line must name the columns, separated by commas");
+    }
 
     /// <summary>The number, with its written precision; null for an empty cell.</summary>
     /// <exception cref="RecordingException">The cell holds something else.</exception>
-    public decimal? Number(string column) => Text(column) is not { Length: > 0 } text ? null
-        : decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number) ? number
-        : throw Wrong($"{column} is '{text}', not a number");
+    public decimal? Number(string column)
+    {
+        string text = Text(column);
+        if (text.Length == 0) return null;
+        if (decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number)) return number;
+        throw Wrong($"{column} is '{text}', not a number");
+    }
 
     /// <summary>A cell's number.</summary>
     /// <exception cref="RecordingException">The cell holds no number.</exception>

@@ -51,7 +51,8 @@ internal static class RecordedStatistics
                 rounding + (decimal)(StudentsT * StandardDeviation(values)!.Value * Math.Sqrt(1 + (1.0 / Seeds)));
             decimal margin = (decimal)(metric?.Criterion.Margin.InUnit((double)expected) ?? 0);
             comparison.Near(column, expected, mean, Math.Max(halfWidth, margin));
-            if (Math.Abs(mean - expected) is var deviation && deviation > halfWidth && deviation <= margin)
+            decimal deviation = Math.Abs(mean - expected);
+            if (deviation > halfWidth && deviation <= margin)
             {
                 comparison.Remark(FormattableString.Invariant(
                     $"{column} is {mean:0.000} vs flow-go's {expected}: significant, but within the margin {margin}"));
@@ -65,10 +66,11 @@ internal static class RecordedStatistics
         var metrics = new RunObserver(run.Key, spec, WarmupViews);
         var log = new ViewLog();
         Measurement measured = metrics.Measure(Simulation.Run(spec, [metrics, log], ConsensusRecordings.AsRecorded));
-        return Array.ConvertAll(Statistics, statistic =>
-            (statistic.Metric is { } metric ? measured[metric.Name]
-                : StandardDeviation(log.BlockIntervals(WarmupViews + 1)))
+        return Array.ConvertAll(Statistics, statistic => ValueOf(statistic.Metric)
             ?? throw new RecordingException($"the run is too short to measure {statistic.Column}"));
+
+        double? ValueOf(MetricDefinition? metric) =>
+            metric is null ? StandardDeviation(log.BlockIntervals(WarmupViews + 1)) : measured[metric.Name];
     }
 
     private static double? StandardDeviation(double[] values)

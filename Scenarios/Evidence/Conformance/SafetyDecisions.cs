@@ -65,7 +65,7 @@ internal sealed class SafetyDecisions(SafetyConstants constants) : IRecordings
         // The simulator's types disallow a proposal without a QC, but the safety rules must handle one, so the QC may
         // be null here.
         QuorumCertificate? qc = Qc(op.UnsignedOrNull("qcView"));
-        var block = new Block(SomeBlock, op.View("blockView"), default, qc!,
+        var block = new Block(SomeBlock, op.View("blockView"), Height: default, qc!,
             names.Named(op.Text("proposer")));
         return new Message.Proposal(block, Tc(op.Get("lastViewTc")));
     }
@@ -136,9 +136,9 @@ internal sealed class RecordedNodes(string self)
         return new SafetyContext(
             Self,
             leader.Length == 0 ? null : Named(leader),
-            op.Flag("proposerEjectedAtBlock"),
-            !op.Flag("selfNotAuthorizedAtBlock"),
-            !op.Flag("selfNotAuthorizedInEpoch"));
+            ProposerEjected: op.Flag("proposerEjectedAtBlock"),
+            SelfAuthorizedAtBlock: !op.Flag("selfNotAuthorizedAtBlock"),
+            SelfAuthorizedInEpoch: !op.Flag("selfNotAuthorizedInEpoch"));
     }
 }
 

@@ -57,10 +57,9 @@ internal sealed class SealingRecordings : IRunRecordings
         var log = new SealLog(spec);
         _ = Simulation.Run(spec, [log]);
 
-        string outcome = log.Exited.Count > 0 ? "fork-exit" : log.Sealed < DivergedHeight ? "stall" : "sealing";
-        comparison.Same("outcome", row.Text("outcome"), outcome);
+        comparison.Same("outcome", row.Text("outcome"), log.Outcome);
         comparison.Same("sealed_result", row.Text("sealed_result"),
-            log.IsSealWrong is not { } isWrong ? "none" : isWrong ? "incorrect" : "correct");
+            log.IsSealWrong switch { null => "none", true => "incorrect", false => "correct" });
         if (row.Text("outcome") is "sealing")
         {
             comparison.Near("last_finalized - last_sealed",
@@ -73,11 +72,15 @@ internal sealed class SealingRecordings : IRunRecordings
         }
 
         comparison.Near("fork_height", row.Number("fork_height"), log.FirstExit?.Fork, Tolerance);
-        comparison.Near("first_exit_block", row.Number("first_exit_block"), log.FirstExit?.Due, Tolerance);
+        comparison.Near("first_exit_block", row.Number("first_exit_block"), log.FirstExit?.NextBlock, Tolerance);
         int consensusNodes = spec.Nodes.Count(node => node.Role == Role.Consensus);
         comparison.Same("nodes_exited", WhoExits(row.Required("nodes_exited")), WhoExits(log.Exited.Count));
 
-        string WhoExits(decimal count) => count == 0 ? "none" : count < consensusNodes ? "only leaders" : "all";
+        string WhoExits(decimal count)
+        {
+            if (count == 0) return "none";
+            return count < consensusNodes ? "only leaders" : "all";
+        }
     }
 
     /// <summary>A copy of the run in which all bugs and behaviour changes cause the named kind of divergence.</summary>
@@ -94,15 +97,13 @@ internal sealed class SealingRecordings : IRunRecordings
                 Deviations = [.. pipeline.Deviations.Select(
                     deviation => deviation with { Behaviour = OfKind(deviation.Behaviour) })],
             },
-            Upgrade = spec.Upgrade is not { } upgrade ? null : upgrade with
-            {
-                Images = [.. upgrade.Images.Select(image => image with
-                {
-                    Bugs = [.. image.Bugs.Select(bug => bug with { Difference = difference })],
-                    Behaviours = [.. image.Behaviours.Select(
-                        imageBehaviour => imageBehaviour with { Behaviour = OfKind(imageBehaviour.Behaviour) })],
-                })],
-            },
+            Upgrade = spec.Upgrade is { } upgrade ? upgrade with { Images = [.. upgrade.Images.Select(Adapt)] } : null,
+        };
+
+        Image Adapt(Image image) => image with
+        {
+            Bugs = [.. image.Bugs.Select(bug => bug with { Difference = difference })],
+            Behaviours = [.. image.Behaviours.Select(entry => entry with { Behaviour = OfKind(entry.Behaviour) })],
         };
 
         Behaviour OfKind(Behaviour behaviour) => behaviour with { Difference = difference };
@@ -117,7 +118,10 @@ internal sealed class SealingRecordings : IRunRecordings
         /// </summary>
         private readonly ReferenceExecution reference = new ObservedState(spec with
         {
-            Upgrade = spec.Upgrade ?? new UpgradeSpec { Images = [new Image("original", null, default, [])] },
+            Upgrade = spec.Upgrade ?? new UpgradeSpec
+            {
+                Images = [new Image("original", Version: null, Protocol: default, Behaviours: [])],
+            },
         }).Reference;
 
         private readonly Dictionary<ResultId, bool> isWrong = [];
@@ -136,7 +140,17 @@ internal sealed class SealingRecordings : IRunRecordings
         /// Recorded when the first node exits on an execution fork: the fork's height, and the height of the next block
         /// to be built.
         /// </summary>
-        public (ulong Fork, ulong Due)? FirstExit { get; private set; }
+        public (ulong Fork, ulong NextBlock)? FirstExit { get; private set; }
+
+        /// <summary>How the run ended, in the recording's notation.</summary>
+        public string Outcome
+        {
+            get
+            {
+                if (Exited.Count > 0) return "fork-exit";
+                return Sealed < DivergedHeight ? "stall" : "sealing";
+            }
+        }
 
         public void On(in TraceEvent entry)
         {

@@ -51,7 +51,7 @@ internal sealed class BeaconChecks : IRecordings
     public string Name => "version-beacon-validate";
 
     public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, testCase =>
-        comparison.Same("valid", testCase.Flag("valid"), BeaconValidity.IsValid(Beacon(testCase, 0))));
+        comparison.Same("valid", testCase.Flag("valid"), BeaconValidity.IsValid(Beacon(testCase, sequence: 0))));
 
     /// <summary>Parses a recorded version beacon.</summary>
     public static ServiceEvent.VersionBeacon Beacon(JsonElement json, ulong sequence) =>

@@ -5,7 +5,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Precomputed values of closed-form formulas (Scenarios/Data/closed-forms.csv).</summary>
+/// <summary>Precomputed values of closed-form formulas (Scenarios/Data/closed-forms.csv: id, parameters, value).</summary>
 internal static class ClosedForms
 {
     private static readonly Dictionary<string, double> Values = OwnFile.Rows("closed-forms.csv")
@@ -34,7 +34,7 @@ internal static class IdealNetwork
                 .Select(i => new NodeSpec($"consensus-{i:D3}", Role.Consensus, Weight: 100, Region: 0,
                     $"consensus-{i:D3}")),
         ],
-        Network = Network(0, NoTime),
+        Network = Network(oneWay: 0, NoTime),
         Processing = new ProcessingSpec
         {
             BuildProposal = NoTime,
@@ -139,7 +139,7 @@ internal sealed class PacemakerTable : IPublishedFigures
 
         List<ValidationResult> findings = [];
         foreach (int round in Rounds)
-            findings.Add(CreateResult($"PM-T-{round}", "timeout after failed rounds, s", 1, timeouts[round]));
+            findings.Add(CreateResult($"PM-T-{round}", "timeout after failed rounds, s", rounds: 1, timeouts[round]));
         foreach (int count in Sums)
             findings.Add(
                 CreateResult($"PM-SUM-{count}", "time spent in failed rounds, s", count, timeouts[..count].Sum()));
@@ -148,6 +148,5 @@ internal sealed class PacemakerTable : IPublishedFigures
 
     private static ValidationResult CreateResult(string row, string what, int rounds, double value) =>
         ValidationResult.Exact(
-            new Target(row, what, "closed form",
-                ClosedForms.Value(row), 0.001 * rounds), value);
+            new Target(row, what, "closed form", Expected: ClosedForms.Value(row), Margin: 0.001 * rounds), value);
 }

@@ -4,10 +4,10 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Compares the execution pause of a height-coordinated upgrade with the recorded pauses.</summary>
+/// <summary>Compares the execution pause of a height-coordinated upgrade with mainnet's recorded pauses. It simulates four procedures: a node either loads its state in process or connects to a ledger service, and restarts either at once or by hand. The <c>Why</c> constants say why each comparison is no independent evidence.</summary>
 internal sealed class CoordinatedPause : IPublishedFigures
 {
-    private const string Booked = "agendas of onflow/flow, mean of ";
+    private const string SourcePrefix = "agendas of onflow/flow, mean of ";
     public const double SecondsPerMinute = 60;
 
     /// <summary>
@@ -41,13 +41,13 @@ internal sealed class CoordinatedPause : IPublishedFigures
         Func<double[]> serviceByHand = Minutes(queue, "service-by-hand");
         Func<double[]> serviceAtOnce = Minutes(queue, "service-at-once");
         return () => Compare(
-            new Swap("in-process-by-hand", BookedPauses.InProcess, loadByHand(), 10, true),
-            new Swap("in-process-at-once", BookedPauses.InProcess, loadAtOnce(), 10, false),
-            new Swap("service-by-hand", BookedPauses.Service, serviceByHand(), ConnectMinutes, true),
-            new Swap("service-at-once", BookedPauses.Service, serviceAtOnce(), ConnectMinutes, false));
+            new Swap("in-process-by-hand", BookedPauses.InProcess, loadByHand(), LoadMinutes, IsByHand: true),
+            new Swap("in-process-at-once", BookedPauses.InProcess, loadAtOnce(), LoadMinutes, IsByHand: false),
+            new Swap("service-by-hand", BookedPauses.Service, serviceByHand(), ConnectMinutes, IsByHand: true),
+            new Swap("service-at-once", BookedPauses.Service, serviceAtOnce(), ConnectMinutes, IsByHand: false));
     }
 
-    /// <summary>Schedules a scenario of hcu-pause.yaml; returns its pauses by seed.</summary>
+    /// <summary>Schedules a scenario of hcu-pause.yaml; the result gives its pauses by seed, in minutes.</summary>
     public static Func<double[]> Minutes(ValidationQueue queue, string scenario)
     {
         IEnumerable<PlannedRun> planned = Plan
@@ -68,7 +68,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
             CreateResult(serviceAtOnce).AsFit(WhyServiceAtOnce),
             ValidationResult.Of(
                 new Target("pause-by-hand-more", "manual minus automatic restart, with the service, paired, min",
-                "closed form HCU-RETURN-7", SecondShortestDelay(7), ReturnMargin),
+                    "closed form HCU-RETURN-7", SecondShortestDelay(nodes: 7), ReturnMargin),
                 PairedDifferences(serviceByHand, serviceAtOnce)) with
             {
                 Against = ReferenceKind.Mathematics,
@@ -76,6 +76,9 @@ internal sealed class CoordinatedPause : IPublishedFigures
         ];
         return new FamilyResult(findings, Notes([loadByHand, loadAtOnce, serviceByHand, serviceAtOnce]));
     }
+
+    /// <summary>Minutes that a restarted node takes to load its state.</summary>
+    private const double LoadMinutes = 10;
 
     /// <summary>Minutes that a restarted node takes to connect to its ledger service.</summary>
     private const double ConnectMinutes = 8 / SecondsPerMinute;
@@ -99,19 +102,20 @@ internal sealed class CoordinatedPause : IPublishedFigures
     private static ValidationResult CreateResult(Swap way) => CreateResult(way.Name, way.Booked, way.Minutes);
 
     /// <summary>Compares simulated pauses, in minutes, with the recorded ones of one period.</summary>
-    public static ValidationResult CreateResult(string name, BookedPauses recorded, double[] minutes) =>
-        ValidationResult.Of(
-            new Target($"pause-{name}", $"execution pause, {name.Replace('-', ' ')}, min",
-                string.Create(CultureInfo.InvariantCulture, $"{Booked}{recorded.Minutes.Count}"), recorded.Mean,
-                ReferenceEquals(recorded, BookedPauses.Service) ? ServiceMargin : recorded.StandardDeviation),
-            minutes).About(new MeasuredQuantity("mainnet", "execution pause of an HCU"), name.Replace('-', ' '));
+    public static ValidationResult CreateResult(string name, BookedPauses recorded, double[] minutes)
+    {
+        string label = name.Replace('-', ' ');
+        string source = string.Create(CultureInfo.InvariantCulture, $"{SourcePrefix}{recorded.Minutes.Count}");
+        double margin = ReferenceEquals(recorded, BookedPauses.Service) ? ServiceMargin : recorded.StandardDeviation;
+        Target target = new($"pause-{name}", $"execution pause, {label}, min", source, recorded.Mean, margin);
+        return ValidationResult.Of(target, minutes)
+            .About(new MeasuredQuantity("mainnet", "execution pause of an HCU"), label);
+    }
 
     private static double[] PairedDifferences(Swap slower, Swap faster) =>
         [.. slower.Minutes.Zip(faster.Minutes, (more, less) => more - less)];
 
-    /// <summary>
-    /// The expected second-shortest time, in minutes, that an execution node's operator takes to react.
-    /// </summary>
+    /// <summary>The expected second-shortest reaction time of the execution nodes' operators, in minutes. A seal needs the results of two nodes.</summary>
     private static double SecondShortestDelay(int nodes) =>
         ClosedForms.Value(string.Create(CultureInfo.InvariantCulture, $"HCU-RETURN-{nodes}")) / SecondsPerMinute;
 

@@ -4,7 +4,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>The setup of the published controller plots: 483,000 views a week, views of 0.47 to 2.01 s.</summary>
+/// <summary>The setup of the plots that flow-go's authors published for the block-time controller (cruise control): 483,000 views a week, views of 0.47 to 2.01 s. The plots show the controller's error, the seconds by which the epoch is projected to end late.</summary>
 /// <remarks>
 /// The view duration limits come from flow-go's regression test (block_time_controller_test.go); the plots state none.
 /// The plots start in steady state, while a run publishes its first blocks immediately, so 500 views are skipped.
@@ -29,8 +29,9 @@ internal static class CruiseNetwork
     /// <summary>The fault-free run; the caller adds disturbances.</summary>
     public static RunSpec Build(int nodes, ulong seed, ulong views, double ki)
     {
-        RunSpec spec = IdealNetwork.Build(nodes, seed, Origin + views,
-            new EpochTiming(default, new View(482_999), 604_800, 604_800));
+        EpochTiming week = new(FirstView: default, FinalView: new View(482_999), TargetDurationSeconds: 604_800,
+            TargetEndTimeSeconds: 604_800);
+        RunSpec spec = IdealNetwork.Build(nodes, seed, Origin + views, week);
         return spec with
         {
             Parameters = new Parameters(
@@ -77,9 +78,10 @@ internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, Si
     {
         if (effect.Payload is Notice.Incorporated(var block) && block.View > newestView)
             (newestView, newestViewAt) = (block.View, now);
-        into.Add(effect.Kind == EffectKind.Publish && script.TryGetValue(newestView.Value, out SimDuration length)
-            ? effect with { At = SimTime.Max(effect.At, newestViewAt + length) }
-            : effect);
+        if (effect.Kind == EffectKind.Publish && script.TryGetValue(newestView.Value, out SimDuration length))
+            into.Add(effect with { At = SimTime.Max(effect.At, newestViewAt + length) });
+        else
+            into.Add(effect);
     }
 }
 
@@ -131,6 +133,10 @@ internal sealed class CruiseDisturbance : IPublishedFigures
     private const string Figure028 = "cruise-control figure 028";
     private const string WhyPeak = "the peak is the sum of the two stretches, which were read from the same plot";
     private const int Seeds = 20;
+
+    /// <summary>The gain KI of the published plots, and flow-go's default.</summary>
+    private const double PublishedKi = 0.06, DefaultKi = 0.6;
+
     private const ulong From = CruiseNetwork.Origin + 27;
     private const ulong To = CruiseNetwork.Origin + 60;
 
@@ -151,24 +157,25 @@ internal sealed class CruiseDisturbance : IPublishedFigures
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
         RunSpec[] specs = [.. Enumerable.Range(1, Seeds)
-            .Select(seed => CruiseNetwork.Build(7, (ulong)seed, 400, 0.06) with
-        {
-            Network = IdealNetwork.Latency(p => p * 200 * SimDuration.NanosecondsPerMillisecond),
-        })];
-        Func<Swing[]> noisy = queue.Each(specs, spec => Swing.Of(CruiseNetwork.Run(spec, Stretches, 0)));
+            .Select(seed => CruiseNetwork.Build(nodes: 7, (ulong)seed, views: 400, PublishedKi) with
+            {
+                Network = IdealNetwork.Latency(p => p * 200 * SimDuration.NanosecondsPerMillisecond),
+            })];
+        Func<Swing[]> noisy = queue.Each(specs, spec => Swing.Of(CruiseNetwork.Run(spec, Stretches, node: 0)));
         return () => new FamilyResult(
-            [.. CompareWithoutNoise(0.06), .. CompareWithNoise(noisy()), .. CompareWithoutNoise(0.6)], []);
+            [.. CompareWithoutNoise(PublishedKi), .. CompareWithNoise(noisy()), .. CompareWithoutNoise(DefaultKi)], []);
     }
 
     private static IEnumerable<ValidationResult> CompareWithoutNoise(double ki)
     {
-        bool isPublished = ki < 0.1;
+        bool isPublished = ki == PublishedKi;
         string set = ki.ToString("0.##", CultureInfo.InvariantCulture);
         string why = isPublished
             ? ""
             : "the published plot used KI 0.06; flow-go's default of 0.6 overshoots more, so flow-go's plots do not "
                 + "show its default controller";
-        ErrorCurve curve = CruiseNetwork.Run(CruiseNetwork.Build(7, 1, 200, ki), Stretches, 0);
+        RunSpec spec = CruiseNetwork.Build(nodes: 7, seed: 1, views: 200, ki);
+        ErrorCurve curve = CruiseNetwork.Run(spec, Stretches, node: 0);
         yield return ValidationResult.Exact(
             new Target($"030-peak-KI{set}", $"largest error, KI {set}, s", Figure030, Expected: 1.49, Margin: 0.05),
             curve.Max(From, To))
@@ -194,6 +201,7 @@ internal sealed class CruiseDisturbance : IPublishedFigures
             [.. swings.Select(run => run.Unsteady)]);
     }
 
+    /// <summary>The largest and smallest error after the long views, in seconds, and the share of later views whose error exceeds 0.2 s.</summary>
     internal sealed record Swing(double Peak, double Undershoot, double Unsteady)
     {
         public static Swing Of(ErrorCurve curve) => new(curve.Max(From, To), curve.Min(From, To),

@@ -3,7 +3,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Cruise control after a 100 s stall with some leaders offline (figure 000).</summary>
+/// <summary>Compares the block-time controller's response to a 100 s stall, with some leaders offline, with figure 000 of flow-go's authors. The controller's error is the seconds by which the epoch is projected to end late. It peaks after the stall, crosses zero, and undershoots.</summary>
 internal sealed class CruisePartition : IPublishedFigures
 {
     private const string Source = "cruise-control figure 000";
@@ -18,12 +18,12 @@ internal sealed class CruisePartition : IPublishedFigures
     /// </summary>
     private const double RecoveryViewTime = CruiseNetwork.Tau - 100 / (PublishedCrossing - PublishedStart);
 
+    /// <summary>The share of views that must time out to give that mean, if all others are as short as possible.</summary>
     private static readonly double LostShare =
         (RecoveryViewTime - CruiseNetwork.ShortestView) / (CruiseNetwork.Timeout - CruiseNetwork.ShortestView);
 
     /// <summary>
-    /// The number of offline nodes that the plot's share of failed views implies. It is rounded down, as backoff makes
-    /// failed views longer than the formula assumes.
+    /// The number of offline nodes that this share implies, as a view fails if its leader or the next one is offline. It is rounded down, as backoff makes failed views longer than the formula assumes.
     /// </summary>
     private static readonly int Offline = (int)(Nodes * (1 - Math.Sqrt(1 - LostShare)));
 
@@ -42,9 +42,9 @@ internal sealed class CruisePartition : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<Rebound[]> published = Runs(queue, 0.06);
-        Func<Rebound[]> shipped = Runs(queue, 0.6);
-        return () => new FamilyResult([.. Compare(published(), 0.06), .. Compare(shipped(), 0.6)], []);
+        Func<Rebound[]> published = Runs(queue, ki: 0.06);
+        Func<Rebound[]> shipped = Runs(queue, ki: 0.6);
+        return () => new FamilyResult([.. Compare(published(), ki: 0.06), .. Compare(shipped(), ki: 0.6)], []);
     }
 
     private static Func<Rebound[]> Runs(ValidationQueue queue, double ki)
@@ -61,7 +61,8 @@ internal sealed class CruisePartition : IPublishedFigures
     private static IEnumerable<ValidationResult> Compare(Rebound[] rebounds, double ki)
     {
         string set = ki.ToString("0.##", CultureInfo.InvariantCulture);
-        string why = (ki < 0.1 ? "" : "the plot used KI 0.06, while flow-go's default is 0.6; ")
+        bool hasPublishedGain = ki < 0.1;
+        string why = (hasPublishedGain ? "" : "the plot used KI 0.06, while flow-go's default is 0.6; ")
             + "the published plot shows one run, and failed views make runs differ by many seconds";
         yield return ValidationResult.Of(
             new Target($"000-peak-KI{set}", $"largest error, KI {set}, s", Source, Expected: 100, Margin: 5,
@@ -81,7 +82,7 @@ internal sealed class CruisePartition : IPublishedFigures
 
     private static RunSpec Spec(ulong seed, double ki)
     {
-        RunSpec spec = CruiseNetwork.Build(Nodes, seed, 900, ki);
+        RunSpec spec = CruiseNetwork.Build(Nodes, seed, views: 900, ki);
         SimTime start = SimTime.FromSeconds((long)(CruiseNetwork.Tau * (CruiseNetwork.Origin + PublishedStart)));
         return spec with
         {
@@ -94,10 +95,12 @@ internal sealed class CruisePartition : IPublishedFigures
         };
     }
 
+    /// <summary>The largest error, the view (numbered as in the plot) in which it crosses zero, and the smallest error in the next 100 views.</summary>
     internal sealed record Rebound(double Peak, double Crossing, double Undershoot)
     {
         public static Rebound Of(ErrorCurve curve)
         {
+            // An error of half the stall's length marks the stall.
             ulong start = curve.First(CruiseNetwork.Origin, error => error > 50);
             ulong crossing = curve.First(start, error => error < 0);
             return new Rebound(curve.Max(start, crossing), crossing - start + PublishedStart,

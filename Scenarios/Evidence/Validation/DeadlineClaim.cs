@@ -1,6 +1,6 @@
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Finds the largest share of faulty nodes at which an epoch still ends on time.</summary>
+/// <summary>Tests the working group's claim that an epoch still ends on time with 10 to 15 % faulty nodes, and finds the largest share at which it does.</summary>
 internal sealed class DeadlineClaim : IPublishedFigures
 {
     private const string Source = "working group, 2024-04-25";
@@ -34,17 +34,18 @@ internal sealed class DeadlineClaim : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<DeadlineRow> healthy = DeadlineRow.Schedule(queue, 0, "off");
-        ILookup<string, Func<DeadlineRow>> faultyRows =
-            (from how in Kinds
-             from percent in Percents.Skip(1)
-             select (how,
-                Row: DeadlineRow.Schedule(queue, percent, how)))
-            .ToLookup(entry => entry.how, entry => entry.Row);
+        Func<DeadlineRow> healthy = DeadlineRow.Schedule(queue, percent: 0, "off");
+        Dictionary<string, Func<DeadlineRow>[]> faultyRows = [];
+        foreach (string fault in Kinds)
+            faultyRows[fault] = [.. Percents.Skip(1).Select(percent => DeadlineRow.Schedule(queue, percent, fault))];
         Func<DeadlineRow>[] claimed =
-            [.. from how in Kinds from percent in Claimed select DeadlineRow.Schedule(queue,
-                percent, how, hasGossip: true)];
-        return () => Compare([.. claimed.Select(row => row())], healthy(), how => faultyRows[how].Select(row => row()));
+        [
+            .. from fault in Kinds
+               from percent in Claimed
+               select DeadlineRow.Schedule(queue, percent, fault, hasGossip: true),
+        ];
+        return () =>
+            Compare([.. claimed.Select(row => row())], healthy(), fault => faultyRows[fault].Select(row => row()));
     }
 
     private static FamilyResult Compare(
@@ -56,12 +57,12 @@ internal sealed class DeadlineClaim : IPublishedFigures
             "", "A wider range, with direct delivery:", "", .. Header,
         ];
         List<string> answers = [];
-        foreach (string how in Kinds)
+        foreach (string fault in Kinds)
         {
-            List<DeadlineRow> series = [healthy, .. faultyRows(how)];
+            List<DeadlineRow> series = [healthy, .. faultyRows(fault)];
             // All series share the healthy row, so only the first prints it.
             rows.AddRange(series.Skip(answers.Count == 0 ? 0 : 1).Select(row => row.ToText()));
-            answers.Add(DeadlineRow.Answer(how, series));
+            answers.Add(DeadlineRow.Answer(fault, series));
         }
 
         return new FamilyResult([.. claimed.Select(CompareWithClaim)], [.. rows, "", Answer(answers)]);

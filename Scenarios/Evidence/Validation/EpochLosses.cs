@@ -26,10 +26,10 @@ internal sealed class EpochLosses : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<RunFigures[]> healthy = Runs(queue, "", 1000, 10);
-        Func<RunFigures[]> ordinary = Runs(queue, "outages: ordinary", 3000, 20);
+        Func<RunFigures[]> healthy = Runs(queue, "", views: 1000, seeds: 10);
+        Func<RunFigures[]> ordinary = Runs(queue, "outages: ordinary", views: 3000, seeds: 20);
         Func<RunFigures[]> tenOffline = Runs(queue,
-            "faults: [ { crash: { role: consensus, count: 10 }, during: 0s.. } ]", 1000, 10);
+            "faults: [ { crash: { role: consensus, count: 10 }, during: 0s.. } ]", views: 1000, seeds: 10);
         return () => Compare(healthy(), ordinary(), tenOffline());
     }
 
@@ -65,8 +65,9 @@ internal sealed class EpochLosses : IPublishedFigures
     private static string[] Table(RunFigures[] healthy, RunFigures[] ordinary, RunFigures[] tenOffline)
     {
         double failedIfOffline = ValuesOf(tenOffline, FinalizedChain.LostViews).Average();
+        // The columns are the epoch, the date of its end, its views and its blocks.
         (string Year, double Lost)[] epochs = [.. OwnFile.Rows("epochs-mainnet.csv")
-            .Select(row => (row[1].Text[..4], FailedPerThousand(row[2].Text, row[3].Text)))];
+            .Select(row => (Year: row[1].Text[..4], FailedPerThousand(views: row[2].Text, blocks: row[3].Text)))];
         string share = (epochs.Max(epoch => epoch.Lost) / failedIfOffline).ToString("P0", CultureInfo.InvariantCulture);
         return
         [

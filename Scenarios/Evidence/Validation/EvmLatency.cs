@@ -54,12 +54,15 @@ internal sealed class EvmLatency : IPublishedFigures
         Month[] months = [.. OwnFile.Rows("probe-evm.csv").Select(row => Month.Of([.. row.Select(cell => cell.Text)]))];
         Month all = months.Single(month => month.Name is ProbeSample.Pooled);
         ValidationResult[] findings = [.. Retries.Zip(all.Shares, CompareQuantile)];
+        IEnumerable<string> caveats = findings
+            .Select((finding, i) => (finding, retry: Retries[i], share: all.Shares[i]))
+            .Where(entry => entry.finding.Verdict == FigureVerdict.Agrees)
+            .Select(entry =>
+                $"**The switch to quantiles yields the `agrees` of {entry.finding.Target.Id}.** As a share, the model "
+                + $"gives {SimulatedShare(entry.retry)} against the measured {Percent(entry.share)}.\n");
         return new FamilyResult(findings,
         [
-            .. findings.Zip(Retries, all.Shares).Where(entry => entry.First.Verdict == FigureVerdict.Agrees)
-                .Select(entry =>
-                $"**The switch to quantiles yields the `agrees` of {entry.First.Target.Id}.** As a share, the model "
-                + $"gives {SimulatedShare(entry.Second)} against the measured {Percent(entry.Third)}.\n"),
+            .. caveats,
             "Share of receipts by each retry. In brackets is the error of the simulated quantile at that share.", "",
             $"| month | n | {string.Join(" | ", Retries.Select(retry => Invariant($"by {retry.Seconds} s")))} |",
             "|---|---|---|---|",
@@ -79,7 +82,8 @@ internal sealed class EvmLatency : IPublishedFigures
         {
             string quantile = Invariant($"p{100 * share:0.0}");
             Target target = new($"evm-{retry.Name}-retry", $"{Receipt.Name}, {quantile}, s",
-                Invariant($"mainnet's EVM probes, n={all.Probes}"), retry.Seconds, ProbedLatency.DefaultMargin, 2);
+                Invariant($"mainnet's EVM probes, n={all.Probes}"), retry.Seconds, ProbedLatency.DefaultMargin,
+                Decimals: 2);
             return ValidationResult.Of(target, QuantilesAt(share), Gateway).About(Receipt, quantile);
         }
     }
@@ -98,7 +102,8 @@ internal sealed class EvmLatency : IPublishedFigures
         public static Month Of(string[] cells)
         {
             int[] counts = [.. cells.Skip(1).Select(cell => int.Parse(cell, CultureInfo.InvariantCulture))];
-            return new Month(cells[0], counts[0], [.. counts.Skip(1).Select(count => count / (double)counts[0])]);
+            int probes = counts[0];
+            return new Month(Name: cells[0], probes, [.. counts.Skip(1).Select(answered => answered / (double)probes)]);
         }
     }
 
@@ -109,7 +114,7 @@ internal sealed class EvmLatency : IPublishedFigures
         private readonly List<(TransactionId Id, SimTime At)> accepted = [];
         private readonly Dictionary<TransactionId, SimTime> executed = [];
 
-        /// <summary>The times in ascending order. A transaction that was never executed counts with its age.</summary>
+        /// <summary>The times in ascending order, without the transactions accepted shortly before the run's end. One that was never executed counts with its age.</summary>
         public double[] Seconds { get; private set; } = [];
 
         public void On(in TraceEvent entry)

@@ -47,9 +47,10 @@ internal sealed class GossipHops : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue queue) => () =>
     {
+        // Per seed, the hops from each sender to its farthest receiver.
         int[][] lastHops = [.. Meshes(WhiteblockNodes).Select(hops => hops.Select(from => from.Max()).ToArray())];
-        (double Degree, int[] Flooded)[] wakuMeshes = [.. Meshes(WakuNodes).Select(hops =>
-            (hops.Average(from => from.Count(count => count == 1)), AfterFloodPublish(hops, Flooded)))];
+        (double Degree, int[] Hops)[] wakuMeshes =
+            [.. Meshes(WakuNodes).Select(hops => (MeanDegree(hops), AfterFloodPublish(hops, Flooded)))];
         return new FamilyResult(
         [
             ValidationResult.Of(new Target("hops-95-last", "last delivery hop, 95 nodes, mean over senders", Whiteblock,
@@ -66,11 +67,18 @@ internal sealed class GossipHops : IPublishedFigures
             .. WakuShares.Select(step => ValidationResult.Of(
                 new Target(FormattableString.Invariant($"hops-1000-{step.Hops}"),
                     FormattableString.Invariant($"share of 999 receivers reached in exactly {step.Hops} hops"), Waku,
-                    step.Share, Math.Round(1.96 * Math.Sqrt(step.Share * (1 - step.Share) / (WakuNodes - 1)), 3)),
-                [.. wakuMeshes.Select(mesh => Share(mesh.Flooded, step.Hops))]).AsUnlike(WhyOutbound)
+                    step.Share, Margin: SamplingError(step.Share)),
+                [.. wakuMeshes.Select(mesh => Share(mesh.Hops, step.Hops))]).AsUnlike(WhyOutbound)
                 .About(ByHop, FormattableString.Invariant($"hop {step.Hops}"))),
         ], []);
     };
+
+    /// <summary>The mean number of a node's mesh peers, which are one hop away.</summary>
+    private static double MeanDegree(int[][] hops) => hops.Average(from => from.Count(count => count == 1));
+
+    /// <summary>Half the 95 % binomial CI of a share of Waku's receivers.</summary>
+    private static double SamplingError(double share) =>
+        Math.Round(1.96 * Math.Sqrt(share * (1 - share) / (WakuNodes - 1)), 3);
 
     /// <summary>
     /// Hop counts to each receiver when node 0 flood-publishes and the direct receivers relay through the mesh.
@@ -80,6 +88,7 @@ internal sealed class GossipHops : IPublishedFigures
     private static int[] AfterFloodPublish(int[][] hops, int peers)
     {
         int[] receivers = [.. Enumerable.Range(1, hops.Length - 1)];
+        // The sender's mesh peers are always among the direct receivers.
         int[] direct = [.. receivers.OrderBy(node => hops[0][node] != 1).Take(peers)];
         return [.. receivers.Select(node => 1 + direct.Min(relay => hops[relay][node]))];
     }
@@ -92,6 +101,7 @@ internal sealed class GossipHops : IPublishedFigures
         "nwaku keeps at least three outbound peers in its mesh (`dOut`), and its testbed connected each node to only "
         + "some peers. The model has no outbound quota, and connects all";
 
+    /// <summary>Per seed, the hop counts from every node to every node.</summary>
     private static IEnumerable<int[][]> Meshes(int nodes) =>
         Enumerable.Range(1, Seeds).Select(seed => GossipMesh.HopCounts(nodes, Measured, (ulong)seed));
 

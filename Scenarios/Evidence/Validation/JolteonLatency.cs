@@ -3,7 +3,7 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Scenarios.Evidence.Validation;
 
 /// <summary>
-/// Compares consensus latency with Jolteon's testbed and, without processing time, with round-trip times.
+/// Compares consensus latency with the testbed of Jolteon, the protocol on which Flow's consensus is based, and, without processing time, with round-trip times. The string constants below say why a comparison is a fit or not comparable.
 /// </summary>
 internal sealed class JolteonLatency : IPublishedFigures
 {
@@ -24,7 +24,7 @@ internal sealed class JolteonLatency : IPublishedFigures
     /// Latency of ten nodes with some offline, at 10,000 transactions per second: mean and standard deviation of five
     /// runs.
     /// </summary>
-    private static readonly (int Off, double Seconds, double Deviation)[] WithFaults =
+    private static readonly (int Offline, double Seconds, double Deviation)[] WithFaults =
         [(1, 1.58, 0.34), (3, 6.82, 2.13)];
 
     private static readonly MeasuredQuantity OfRelease = new("Jolteon's testbed, v0.3.0", "time to first commit");
@@ -51,7 +51,7 @@ internal sealed class JolteonLatency : IPublishedFigures
         foreach (int nodes in (int[])[10, 20, 50])
         {
             Add($"JOLTEON-NET-{Text(nodes)}", $"first commit, network only, {Text(nodes)} nodes, s",
-                "half round trips", 0.3155, 0.003, ByNetworkAlone(queue, nodes),
+                "half round trips", seconds: 0.3155, margin: 0.003, ByNetworkAlone(queue, nodes),
                 finding => finding with { Against = ReferenceKind.Mathematics });
         }
 
@@ -73,6 +73,7 @@ internal sealed class JolteonLatency : IPublishedFigures
 
         foreach ((int off, double seconds, double deviation) in WithFaults)
         {
+            // The last nodes of the ten are offline.
             string names = string.Join(", ", Enumerable.Range(11 - off, off).Select(i => $"consensus-{i:D3}"));
             Func<double[]> runs =
                 Runs(queue, 10, $"faults: [ {{ crash: {{ nodes: [{names}] }}, during: 0s.. }} ]");

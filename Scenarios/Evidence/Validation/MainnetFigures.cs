@@ -5,7 +5,7 @@ using static FlowSim.Scenarios.Evidence.Validation.RunFigures;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Compares the built-in profiles with published mainnet values.</summary>
+/// <summary>Compares the built-in profiles with published mainnet values: the protocol runtime, which is the time that a view needs without any publication delay, and the gain in finality when the Crescendo upgrade shortened the target view time from 1,250 to 800 ms.</summary>
 internal sealed class MainnetFigures : IPublishedFigures
 {
     private const string Source = "working group, 2024";
@@ -98,6 +98,7 @@ internal sealed class MainnetFigures : IPublishedFigures
         + "median finalization time at 800 ms exceeds two views. The next rows use the KI of 0.06 from flow-go's "
         + "regression test, and the mean";
 
+    /// <summary>Per seed, the share by which a metric falls; by default, the median finality.</summary>
     private static double[] Reduction(RunFigures[] before, RunFigures[] after, MetricDefinition? metric = null) =>
     [
         .. ValuesOf(before, metric ?? FinalityTimes.P50).Zip(ValuesOf(after, metric ?? FinalityTimes.P50),
@@ -165,10 +166,11 @@ internal sealed class SevenNodes : IPublishedFigures
         [
             ValidationResult.Of(
                 new Target("own-block-early", "share below own target, own block observed when built", Source,
-                0.075, 0.025), early()).About(Shortfall),
+                    Expected: 0.075, Margin: 0.025), early()).About(Shortfall),
             ValidationResult.Of(
                 new Target("own-block-now", "the same, observed when published: not below, so 0 to 5 % above",
-                "flow-go since then", -0.025, 0.025), now()) with { Against = ReferenceKind.Authors },
+                    "flow-go since then", Expected: -0.025, Margin: 0.025),
+                now()) with { Against = ReferenceKind.Authors },
         ], []);
     }
 

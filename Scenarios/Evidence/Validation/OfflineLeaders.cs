@@ -76,12 +76,14 @@ internal sealed class OfflineLeaders : IPublishedFigures
     {
         // The epoch outlasts the run, so that its end has no effect.
         const ulong EpochViews = 10 * Views;
+        const ulong EpochSeconds = EpochViews * 4 / 5;
         RunSpec spec = IdealNetwork.Build(Nodes, seed, Views,
-            new EpochTiming(default, new View(EpochViews - 1), EpochViews * 4 / 5, EpochViews * 4 / 5));
+            new EpochTiming(FirstView: default, new View(EpochViews - 1), EpochSeconds, EpochSeconds));
         SimDuration tau = SimDuration.FromMilliseconds(800);
         return spec with
         {
             Parameters = new Parameters(
+                // The timeout never backs off.
                 spec.Parameters.Pacemaker with { HappyPathMaxRoundFailures = 1_000_000 },
                 spec.Parameters.CruiseControl with { MinViewDuration = tau, MaxViewDuration = tau }),
             NodeFaults = offline == 0 ? [] : [IdealNetwork.Off(Nodes, offline)],

@@ -35,13 +35,14 @@ internal sealed class PauseBacktest : IPublishedFigures
             double[] manualPauses = byHand(), immediatePauses = atOnce();
             return Compare(
                 MedianRestartMinutes(manualPauses),
-                new Fit("loading", "time to load the state", BookedPauses.InProcess, 0, Shifted(manualPauses),
+                new Fit("loading", "time to load the state", BookedPauses.InProcess, Decimals: 0, Shifted(manualPauses),
                     "the pauses of 5 and 12 min are outside the interval: the time to load the state is not constant"),
-                new Fit("return", "median time until a node is back", BookedPauses.InProcess, 0, Scaled(manualPauses),
+                new Fit("return", "median time until a node is back", BookedPauses.InProcess, Decimals: 0,
+                    Scaled(manualPauses),
                     "all misses are recorded as 5 min, from October 2024 to April 2025. 17 of 22 is about 80 %, but "
                     + "the sample is too small to show that within the margin"),
-                new Fit("reach", "time to reach the service", BookedPauses.Service, 2, Shifted(immediatePauses),
-                    "identical values are no evidence"));
+                new Fit("reach", "time to reach the service", BookedPauses.Service, Decimals: 2,
+                    Shifted(immediatePauses), "identical values are no evidence"));
         };
     }
 
@@ -49,9 +50,15 @@ internal sealed class PauseBacktest : IPublishedFigures
     /// The median minutes until an operator restarts a node, scaled so that the simulated median pause matches
     /// mainnet's median from before execution nodes had a ledger service.
     /// </summary>
-    private static double MedianRestartMinutes(double[] byHand) => OperatorSpec.Assumed.SwapDelay.Value(1UL << 63)
-        / (60.0 * SimDuration.NanosecondsPerSecond)
-        * BookedPauses.Median(BookedPauses.InProcess.Minutes) / BookedPauses.Median([.. byHand.Order()]);
+    private static double MedianRestartMinutes(double[] byHand)
+    {
+        const ulong MedianDraw = 1UL << 63;
+        double assumedMinutes =
+            OperatorSpec.Assumed.SwapDelay.Value(MedianDraw) / (60.0 * SimDuration.NanosecondsPerSecond);
+        double recordedPause = BookedPauses.Median(BookedPauses.InProcess.Minutes);
+        double simulatedPause = BookedPauses.Median([.. byHand.Order()]);
+        return assumedMinutes * recordedPause / simulatedPause;
+    }
 
     private static FamilyResult Compare(double restartMinutes, params Fit[] fits)
     {
@@ -73,19 +80,20 @@ internal sealed class PauseBacktest : IPublishedFigures
         notes.Add("");
         notes.Add("Some values repeat: ten of the 22 are recorded as 9 min, and all with the service are equal, "
             + "so a pause is often predicted from itself. Excluding updates recorded with the previous one's value, "
-            + string.Join(", ", fits.Select(fit =>
-            {
-                BookedPauses distinct = fit.Booked.WithoutRepeats;
-                return distinct.Updates.Count == 1
-                    ? $"nothing is left to predict `{fit.Name}` from"
-                    : string.Create(CultureInfo.InvariantCulture,
-                        $"{fit.CountCovered(distinct)} of {distinct.Updates.Count} are covered by `{fit.Name}`");
-            })) + ".");
+            + string.Join(", ", fits.Select(DescribeCoverageWithoutRepeats)) + ".");
         notes.Add("");
         notes.Add(string.Create(CultureInfo.InvariantCulture,
             $"Fitted on all updates without the service, half of the nodes are back after {restartMinutes:F1} min. ")
             + "`flowsim brief` uses that value for manual restarts.");
         return new FamilyResult([.. fits.Select(CreateResult)], notes);
+    }
+
+    private static string DescribeCoverageWithoutRepeats(Fit fit)
+    {
+        BookedPauses distinct = fit.Booked.WithoutRepeats;
+        if (distinct.Updates.Count == 1) return $"nothing is left to predict `{fit.Name}` from";
+        return string.Create(CultureInfo.InvariantCulture,
+            $"{fit.CountCovered(distinct)} of {distinct.Updates.Count} are covered by `{fit.Name}`");
     }
 
     private static ValidationResult CreateResult(Fit fit) => ValidationResult.OfShare(

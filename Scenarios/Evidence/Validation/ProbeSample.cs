@@ -4,8 +4,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>A latency that the hourly probe measures, and the metrics that correspond to it.</summary>
+/// <summary>A latency that the hourly probe measures, and the metrics that correspond to it. The probe is a real client that sent a transaction to mainnet and testnet every hour, and timed it.</summary>
 /// <param name="Id">Its name in Data/probe-quantiles.csv and in the ids of its values.</param>
+/// <param name="Metrics">The metrics of its p10, p50, p90 and p99.</param>
 /// <param name="Margin">The equivalence margin from p10 to p90, s.</param>
 internal sealed record ProbedLatency(string Id, string Name, IReadOnlyList<MetricDefinition> Metrics, double Margin)
 {
@@ -13,7 +14,7 @@ internal sealed record ProbedLatency(string Id, string Name, IReadOnlyList<Metri
     public const double DefaultMargin = 0.3;
 
     public static readonly ProbedLatency Submission =
-        new("submission", "time to submission", PipelineMetrics.TimeToSubmission, 0.06);
+        new("submission", "time to submission", PipelineMetrics.TimeToSubmission, Margin: 0.06);
 
     public static readonly ProbedLatency Executed =
         new("told-executed", "time to execution", PipelineMetrics.NotifiedExecuted, DefaultMargin);
@@ -67,6 +68,7 @@ internal sealed record ProbeSample(string Network, string Sample, string Name, s
            select Invariant($"| {latency.Name} | {month.Name} | {month.Probes} | {string.Join(" | ", cells)} |"),
     ];
 
+    /// <summary>Reads a latency's rows. The columns are network, sample, quantity, month, n and the quantiles.</summary>
     private IEnumerable<ProbedMonth> Months(ProbedLatency latency) => OwnFile.Rows("probe-quantiles.csv")
         .Where(row => (row[0].Text, row[1].Text, row[2].Text).Equals((Network, Sample, latency.Id)))
         .Select(row => new ProbedMonth(row[3].Text, int.Parse(row[4].Text, CultureInfo.InvariantCulture),

@@ -10,7 +10,7 @@ internal sealed record MeasuredQuantity(string Network, string Name);
 internal sealed record QuantityVerdict(
     MeasuredQuantity Quantity, IReadOnlyList<ValidationResult> Values, IReadOnlyList<string> Families)
 {
-    /// <summary>A miss outweighs any match, and a value that is evidence outweighs those that are not.</summary>
+    /// <summary>The quantity gets the first of these verdicts that any of its values has. So a miss outweighs any match, and a value that is evidence outweighs those that are not.</summary>
     private static readonly FigureVerdict[] Precedence =
     [
         FigureVerdict.Differs, FigureVerdict.Undecided, FigureVerdict.Agrees, FigureVerdict.Fit, FigureVerdict.Unlike,
@@ -21,11 +21,11 @@ internal sealed record QuantityVerdict(
     /// <summary>Groups the comparisons with measurements by quantity, in report order.</summary>
     public static QuantityVerdict[] Group(IEnumerable<(IPublishedFigures Family, FamilyResult Result)> families) =>
     [
-        .. from each in families
-           from finding in each.Result.Findings
-           where (finding.Against ?? each.Family.ReferenceKind) == ReferenceKind.Measurements
-           group (Finding: finding, Family: each.Family.Id)
-               by finding.Quantity ?? new MeasuredQuantity(finding.Target.Source, finding.Target.What) into values
+        .. from entry in families
+           from finding in entry.Result.Findings
+           where (finding.Against ?? entry.Family.ReferenceKind) == ReferenceKind.Measurements
+           let quantity = finding.Quantity ?? new MeasuredQuantity(finding.Target.Source, finding.Target.What)
+           group (Finding: finding, Family: entry.Family.Id) by quantity into values
            select new QuantityVerdict(values.Key, [.. values.Select(value => value.Finding)],
                [.. values.Select(value => value.Family).Distinct()]),
     ];

@@ -39,13 +39,13 @@ internal sealed class QuorumDelays : IPublishedFigures
         {
             string row = string.Create(CultureInfo.InvariantCulture, $"VIEW-ERL2-{nodes}");
             double expected = ClosedForms.Value(row);
-            findings.Add(
-                ValidationResult.Of(new Target(row, $"mean view time, {nodes} nodes, s", "closed form", expected,
-                0.03 * expected), runs, WhyPublishedDiffers));
+            Target published =
+                new(row, $"mean view time, {nodes} nodes, s", "closed form", expected, Margin: 0.03 * expected);
+            findings.Add(ValidationResult.Of(published, runs, WhyPublishedDiffers));
             double refined = RefinedViewTime(nodes);
-            findings.Add(
-                ValidationResult.Of(new Target($"{row}-own-leg", "the same, including the delay to the next leader, s",
-                "closed form", refined, 0.03 * refined), runs, WhyRefinedDiffers));
+            Target withOwnLeg = new($"{row}-own-leg", "the same, including the delay to the next leader, s",
+                "closed form", refined, Margin: 0.03 * refined);
+            findings.Add(ValidationResult.Of(withOwnLeg, runs, WhyRefinedDiffers));
         }
 
         return new FamilyResult(findings, []);
@@ -66,10 +66,10 @@ internal sealed class QuorumDelays : IPublishedFigures
     /// </summary>
     private static double RefinedViewTime(int nodes)
     {
-        const double Step = 0.001;
+        const double Step = 0.001, IntegrationLimit = 40;
         int quorum = 2 * nodes / 3 + 1;
         double mean = 0;
-        for (double t = Step / 2; t < 40; t += Step)
+        for (double t = Step / 2; t < IntegrationLimit; t += Step)
         {
             double twoHopCdf = 1 - Math.Exp(-t) * (1 + t);
             double otherLeaderCdf = (1 - Math.Exp(-t)) * AtLeast(quorum - 2, nodes - 2, twoHopCdf);

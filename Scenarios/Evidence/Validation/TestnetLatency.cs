@@ -2,7 +2,7 @@ using static FlowSim.Scenarios.Evidence.Validation.ProbedLatency;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Compares transaction latency with a testnet probe, on which nothing is fitted.</summary>
+/// <summary>Compares transaction latency with a testnet probe, on which nothing is fitted. <c>Submission</c>, <c>Executed</c>, <c>Sealed</c> and <c>Balance</c> are the kinds of <see cref="ProbedLatency"/>.</summary>
 internal sealed class TestnetLatency : IPublishedFigures
 {
     private const string ServeCall =
@@ -65,7 +65,11 @@ internal sealed class TestnetLatency : IPublishedFigures
 
     /// <summary>The time to seal, as status requests and balances show it.</summary>
     private static IEnumerable<ValidationResult> Seals(ProbeSample sample,
-        RunFigures[] runs, string explanation = "") =>
-        sample.Compare(Sealed, runs, explanation).Concat(sample.Compare(Balance, runs, explanation).Select(finding =>
-            finding.About(new MeasuredQuantity(sample.Name, Sealed.Name), $"balance {finding.Label}")));
+        RunFigures[] runs, string explanation = "")
+    {
+        MeasuredQuantity timeToSeal = new(sample.Name, Sealed.Name);
+        IEnumerable<ValidationResult> byBalance = sample.Compare(Balance, runs, explanation)
+            .Select(finding => finding.About(timeToSeal, $"balance {finding.Label}"));
+        return sample.Compare(Sealed, runs, explanation).Concat(byBalance);
+    }
 }

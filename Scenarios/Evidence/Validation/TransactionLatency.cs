@@ -6,9 +6,12 @@ using static FlowSim.Scenarios.Evidence.Validation.RunFigures;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Compares transaction latency with a mainnet probe and the working group's projections.</summary>
+/// <summary>Compares transaction latency with a mainnet probe and the working group's projections. <c>Submission</c>, <c>Executed</c> and <c>Sealed</c> are the kinds of <see cref="ProbedLatency"/>.</summary>
 internal sealed class TransactionLatency : IPublishedFigures
 {
+    /// <summary>The median's index in a latency's quantiles, which are p10, p50, p90 and p99.</summary>
+    private const int P50 = 1;
+
     private const string WorkingGroup = "working group, 2024";
 
     private const string ByOperator = "role-placement=by-operator";
@@ -69,8 +72,8 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<RunFigures[]> current = Runs(queue, 800, "", "5");
-        Func<RunFigures[]> before = Runs(queue, 1250, FlagsBeforeCrescendo, "5");
+        Func<RunFigures[]> current = Runs(queue, 800, "", load: "5");
+        Func<RunFigures[]> before = Runs(queue, 1250, FlagsBeforeCrescendo, load: "5");
         Func<RunFigures[]> fitted = Runs(queue, 800, "", FittedLoad);
         Func<RunFigures[]> byOperator = Runs(queue, 800, "", FittedLoad, ByOperator);
         Func<RunFigures[]> noApprovals = Runs(queue, 800, "", FittedLoad, NoApprovals);
@@ -93,7 +96,7 @@ internal sealed class TransactionLatency : IPublishedFigures
         findings.Add(ValidationResult.Of(new Target("tx-finality-gain",
             "reduction of time to finality from τ0 1,250 to 800 ms, share; projected 15 to 18 %",
             WorkingGroup, Expected: 0.165, Margin: 0.015),
-            Reduction(before, current, PipelineMetrics.TimeToFinality[1])) with
+            Reduction(before, current, PipelineMetrics.TimeToFinality[P50])) with
         { Against = ReferenceKind.Authors });
         findings.Add(ValidationResult.Of(new Target("tx-consensus-finality-gain",
             "reduction of block finalization time in the same runs, share", WorkingGroup, Expected: 0.36, Margin: 0.03),
@@ -122,8 +125,8 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     private static ValidationResult SealAfterExecution(RunFigures[] runs) => ValidationResult.Of(
         new Target("told-sealed-after-executed", "median time to seal minus median time to execution, s", Answered.Name,
-            Answered.Measured(Sealed).Quantiles[1] - Answered.Measured(Executed).Quantiles[1], DefaultMargin),
-        [.. runs.Select(run => run[Sealed.Metrics[1]] - run[Executed.Metrics[1]])],
+            Answered.Measured(Sealed).Quantiles[P50] - Answered.Measured(Executed).Quantiles[P50], DefaultMargin),
+        [.. runs.Select(run => run[Sealed.Metrics[P50]] - run[Executed.Metrics[P50]])],
         "the difference of two other rows, so no further evidence")
         .About(new MeasuredQuantity(Answered.Name, Sealed.Name), "p50 after execution");
 
@@ -160,11 +163,12 @@ internal sealed class TransactionLatency : IPublishedFigures
             "Medians at τ0 1,250 and 800 ms, paired differences (n=6):", "",
             "| time | 1,250 ms, s | 800 ms, s | difference, s |", "|---|---|---|---|",
         ];
-        foreach ((string name, MetricDefinition metric) in ((string, MetricDefinition)[])
+        (string Name, MetricDefinition Metric)[] medians =
         [
-            ("consensus finality", FinalityTimes.P50), ("finality", PipelineMetrics.TimeToFinality[1]),
-            ("execution", PipelineMetrics.TimeToExecution[1]), ("seal", PipelineMetrics.TimeToSeal[1]),
-        ])
+            ("consensus finality", FinalityTimes.P50), ("finality", PipelineMetrics.TimeToFinality[P50]),
+            ("execution", PipelineMetrics.TimeToExecution[P50]), ("seal", PipelineMetrics.TimeToSeal[P50]),
+        ];
+        foreach ((string name, MetricDefinition metric) in medians)
         {
             double[] slow = ValuesOf(before, metric);
             double[] fast = ValuesOf(current, metric);

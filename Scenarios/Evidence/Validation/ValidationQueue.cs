@@ -11,7 +11,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Job queue for a validation family's runs, which execute in parallel.</summary>
+/// <summary>Job queue for a validation family's runs, which execute in parallel. A family first schedules its runs, and gets for each batch a function that returns the values once <see cref="DoAll"/> has finished.</summary>
 /// <remarks>
 /// Jobs are delegates and cannot be serialized, so each worker process rebuilds the queue from the family.
 /// </remarks>
@@ -67,6 +67,7 @@ internal sealed partial class ValidationQueue : IWork
     public RunResult Run(RunSpec spec, IProbe probe, TestHooks? hooks = null) =>
         Simulation.Run(spec, [probe, .. OracleCatalogue.All(spec)], hooks, cancel);
 
+    /// <summary>Runs the job whose index is given as text, and returns its value as JSON.</summary>
     public string Do(string piece, CancellationToken cancel)
     {
         this.cancel = cancel;

@@ -84,7 +84,7 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
     /// <summary>The measured quantity that it is a value of; null to group it by its source and description.</summary>
     internal MeasuredQuantity? Quantity { get; init; }
 
-    /// <summary>Tells it from the quantity's other values, such as "p90"; empty for an only value.</summary>
+    /// <summary>Distinguishes this value from the quantity's others, such as "p90"; empty if it is the only one.</summary>
     internal string Label { get; init; } = "";
 
     /// <summary>The simulated value, with its CI and n.</summary>
@@ -120,7 +120,7 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
     internal ValidationResult AsUnlike(string reason) =>
         this with { Verdict = FigureVerdict.Unlike, Explanation = reason };
 
-    /// <summary>Makes it a value of a measured quantity.</summary>
+    /// <summary>Assigns this value to a measured quantity, whose values share one verdict in the report's summary.</summary>
     internal ValidationResult About(MeasuredQuantity quantity, string label = "") =>
         this with { Quantity = quantity, Label = label };
 

@@ -1,6 +1,7 @@
 using System.Threading;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Running;
@@ -21,12 +22,15 @@ public static class Simulate
     public static FileResult Yaml(string yaml, string name = "scenario.yaml", CancellationToken cancel = default)
     {
         var file = ScenarioFile.Of(name, yaml);
-        return new FileResult(name, Build.Name,
-        [
-            .. Plan.Of(file).Select(run => run.Scenario).Where(scenario => scenario.Variant is null).Distinct()
-                .Select(scenario => (scenario.Tune is null
-                    ? Evaluator.Evaluate(ScenarioRuns.Simulate(file, scenario, new MemoryRuns(), cancel))
-                    : SearchEvaluation.InMemory(file, scenario, cancel)).WithAnswer()),
-        ]);
+        IEnumerable<Scenario> baseCases =
+            Plan.Of(file).Select(run => run.Scenario).Where(scenario => scenario.Variant is null).Distinct();
+        return new FileResult(name, Build.Name, [.. baseCases.Select(scenario => Evaluate(scenario).WithAnswer())]);
+
+        ScenarioOutcome Evaluate(Scenario scenario)
+        {
+            bool isParameterSearch = scenario.Tune is not null;
+            if (isParameterSearch) return SearchEvaluation.InMemory(file, scenario, cancel);
+            return Evaluator.Evaluate(ScenarioRuns.Simulate(file, scenario, new MemoryRuns(), cancel));
+        }
     }
 }

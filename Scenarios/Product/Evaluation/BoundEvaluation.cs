@@ -8,16 +8,22 @@ namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Judges a scenario's bounds: its expectations (<c>expect</c>), which can fail the command, and its
 /// <c>limits</c>, which exclude sets from the ranking.</summary>
-/// <remarks>The result shows the verdicts over all cached runs. Only the runs that the command selected can fail it.
-/// </remarks>
+/// <remarks>The result shows the verdicts over all cached runs. But only the runs that the command selected, as with <c>--seed</c>, can fail it. A bound with <c>than</c> applies to the difference from a reference set, paired by seed.</remarks>
 internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
 {
     /// <summary>Every bound in each set and condition that has runs, the expectations first.</summary>
     public IReadOnlyList<BoundResult> All => [.. OverAllRuns, .. JudgeInEachCondition(Limits)];
 
     /// <summary>The messages on the expectations that the command's own runs do not meet.</summary>
-    public IReadOnlyList<string> FailureMessages => StatusOfMiss is ResultStatus.Ok ? [] :
-        [.. OverSelectedRuns.SelectMany(bound => Expected.Lines(scenarioRuns.Scenario, bound), (_, line) => line.Text)];
+    public IReadOnlyList<string> FailureMessages
+    {
+        get
+        {
+            if (StatusOfMiss is ResultStatus.Ok) return [];
+            return [.. OverSelectedRuns.SelectMany(bound => Expected.Lines(scenarioRuns.Scenario, bound))
+                .Select(line => line.Text)];
+        }
+    }
 
     /// <summary>Each expectation, summed over its sets and conditions.</summary>
     public IEnumerable<ExpectationResult> Tallies
@@ -25,14 +31,17 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
         get
         {
             ILookup<int, SetCheck> checks = OverAllRuns.ToLookup(bound => bound.Entry, bound => bound.Check);
-            return scenarioRuns.Scenario.Expectations.Select(
-                (expectation, i) => new ExpectationResult(expectation.Metric, expectation.Set, expectation.Min,
-                expectation.Max, checks[i].Sum(set => set.Runs.Count), checks[i].Sum(set => set.Failing.Count))
-                { Than = expectation.Than, HasConditions = expectation.HasConditions });
+            return scenarioRuns.Scenario.Expectations.Select((expectation, i) =>
+            {
+                int runs = checks[i].Sum(set => set.Runs.Count), misses = checks[i].Sum(set => set.Failing.Count);
+                return new ExpectationResult(
+                    expectation.Metric, expectation.Set, expectation.Min, expectation.Max, runs, misses)
+                { Than = expectation.Than, HasConditions = expectation.HasConditions };
+            });
         }
     }
 
-    /// <summary>A grid shows where its cells fail, so a miss fails no command there.</summary>
+    /// <summary>The status that a missed expectation causes. A grid exists to show which cells fail, so a miss there does not fail the command, unless the grid comes from an upgrade study.</summary>
     private ResultStatus StatusOfMiss =>
         scenarioRuns.Scenario.Grid is null || scenarioRuns.IsStudy ? ResultStatus.CheckFailed : ResultStatus.Ok;
 
@@ -42,7 +51,7 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
         field ??= JudgeInEachCondition(variant => Expectations(variant.OnlyRequested));
 
     /// <summary>Judges a scenario's expectations in some of its runs.</summary>
-    /// <param name="paired">The runs that an expectation with <c>than</c> pairs; null for the same.</param>
+    /// <param name="paired">Given a reference set, returns the runs including that set's; null to use <paramref name="variant"/> as it is.</param>
     public static IEnumerable<BoundResult> Expectations(
         Scenario scenario, VariantRuns variant, Func<string, VariantRuns>? paired = null) =>
         from entry in scenario.Expectations.Index()

@@ -5,11 +5,10 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Tells whether two sets share the disturbances that define their periods.</summary>
+/// <summary>Identifies a run's temporary disturbances: faults, load steps, gradual live changes and upgrade actions. They divide a run into the periods before, during and after, so two sets' periods are comparable only if their hashes are equal.</summary>
 internal static class DisturbanceHash
 {
-    /// <summary>A hash of what disturbs the network for a time. What an image or a live change sets is left out.
-    /// </summary>
+    /// <summary>Hashes the disturbances. It leaves out which image a rollout installs and which values a live change sets, as those are what the sets compare.</summary>
     public static string Compute(RunSpec spec)
     {
         List<object?> inputs =

@@ -6,10 +6,12 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Computes a scenario's divergence result from its runs: how often nodes diverged during an upgrade. Each
-/// parameter set in each model variant is one arm of the result.</summary>
+/// <summary>Computes a scenario's divergence result from its runs: how often nodes diverged during an upgrade. Each parameter set in each model variant is one arm of the result. In a grid, a set is a cell, whose name has three parts: strategy, case and sensitivity.</summary>
 internal static class DivergenceEvaluation
 {
+    /// <summary>The parts of a grid cell's name.</summary>
+    private const int StrategyPart = 0, CasePart = 1, SensitivityPart = 2;
+
     /// <summary>The divergence result of the runs; null if no run has an upgrade.</summary>
     /// <param name="planned">All runs of the scenario, followed by those of its model variants.</param>
     /// <param name="runs">The runs that have a result.</param>
@@ -22,28 +24,15 @@ internal static class DivergenceEvaluation
         if (bySet.Length == 0) return null;
         Scenario scenario = planned[0].Scenario;
         // Grid cells share their runs if they differ only in which process starts they report. Count such runs once.
-        var sets = bySet.DistinctBy(set => scenario.Grid is null ? set.Key
-            : $"{CellOf(set.First().Run)[0]} {string.Join(' ', set.Select(run => run.Run.Id))}").ToArray();
-        // A grid cell is a strategy (part 0), a case and a sensitivity. An arm's name has the strategy, and each other
-        // part that varies.
-        int[] namingParts = scenario.Grid is null ? [] : [0, .. Enumerable.Range(1, 2).Where(part => sets.Select(set =>
-            CellOf(set.First().Run)[part]).Distinct().Skip(1).Any())];
-        ArmRuns[] arms =
-        [
-            .. sets.Select(set => new ArmRuns(NameOf(set.First().Run) + VariantSuffixOf(set.First().Run, scenario),
-                [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(set.First().Run))
-            {
-                OwnName = NameOf(set.First().Run),
-                Nodes = set.First().Run.EffectiveScenario.Nodes,
-                Plans = [.. set.Select(run => run.Run.Spec)],
-                Change = ChangeOf(set.First().Run),
-                Cell = SweptCellOf(set.First().Run),
-            }),
-        ];
+        var sets = bySet.DistinctBy(set => scenario.Grid is null ? set.Key : StrategyAndRunIds(set)).ToArray();
+        // In a grid, an arm's name has the strategy, and each other part that varies.
+        int[] namingParts =
+            scenario.Grid is null ? [] : [StrategyPart, .. new[] { CasePart, SensitivityPart }.Where(Varies)];
+        ArmRuns[] arms = [.. sets.Select(CreateArm)];
         var result = DivergenceResult.Of(scenario.Name, PlannedWindow.Compute(planned), scenario.Nodes, arms) with
         {
             MainRole = scenario.Grid?.Text.Role ?? Role.Execution,
-            ComparesStrategies = namingParts is [0],
+            ComparesStrategies = namingParts is [StrategyPart],
             PlannedActivation = scenario.StudyActivation,
             Assumptions = scenario.IsStudy ? scenario.StudyAssumptions
                 : AssumptionsOf([.. sets.Select(set => set.First().Run)], "Assumes"),
@@ -52,6 +41,25 @@ internal static class DivergenceEvaluation
         result = result.WithImpact(planned, arms);
         return scenario.Compression?.InRealTime(result) ?? result;
 
+        string StrategyAndRunIds(IEnumerable<CompletedRun> set) =>
+            $"{CellOf(set.First().Run)[StrategyPart]} {string.Join(' ', set.Select(run => run.Run.Id))}";
+
+        bool Varies(int part) => sets.Select(set => CellOf(set.First().Run)[part]).Distinct().Skip(1).Any();
+
+        ArmRuns CreateArm(IEnumerable<CompletedRun> set)
+        {
+            PlannedRun first = set.First().Run;
+            return new ArmRuns(NameOf(first) + VariantSuffixOf(first, scenario),
+                [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(first))
+            {
+                OwnName = NameOf(first),
+                Nodes = first.EffectiveScenario.Nodes,
+                Plans = [.. set.Select(run => run.Run.Spec)],
+                Change = ChangeOf(first),
+                Cell = SweptCellOf(first),
+            };
+        }
+
         string NameOf(PlannedRun run) =>
             scenario.Grid is null ? run.Set.Name : string.Join('+', namingParts.Select(i => run.Set.Cell[i]));
 
@@ -59,7 +67,7 @@ internal static class DivergenceEvaluation
             [.. run.Set.Cell.SkipLast(1), run.Set.Cell[^1] + VariantSuffixOf(run, scenario)];
     }
 
-    /// <summary>A run's images, with the shares of chunks that they affect in real time.</summary>
+    /// <summary>A run's images as the scenario writes them, before time compression raises the shares of chunks that they affect.</summary>
     private static IEnumerable<Image> RealImages(PlannedRun run) => run.Scenario.Compression is null
         ? run.Spec.Upgrade!.Images
         : run.EffectiveScenario.Upgrade!.ImageTexts.Select(text => text.Image);
@@ -76,6 +84,7 @@ internal static class DivergenceEvaluation
             run.Set.Epoch.TargetView.TotalSeconds, run.Spec.Pipeline?.Workload.CallsPerThousandSeconds ?? 0);
     }
 
+    /// <summary>The name of the point of a sweep to which a run belongs.</summary>
     private static string SweptCellOf(PlannedRun run) =>
         run.Scenario.ReportedArms.FirstOrDefault(arm => arm.Set == run.Set.Name) is { } studyArm
             ? string.Join('+', studyArm.Factors.Select(level => level.Text))
@@ -106,10 +115,10 @@ internal static class DivergenceEvaluation
         string[] bugs = [.. images.SelectMany(image => image.Bugs)
             .GroupBy(BugFormat.EffectText, bug => (bug.ChancePerBillion, bug.Difference))
             .Select(effect => $"a bug that {effect.Key} on {FormatShares(effect)}")];
-        return rules is null && bugs is []
-            ? ["No image has other rules or a bug."]
-            : [(rules is null ? $"{opening} unchanged rules" : $"{opening} rules that change {rules}")
-                + $", and {string.Join(", and ", bugs.DefaultIfEmpty("no bug"))}." + string.Concat(conditions)];
+        if (rules is null && bugs is []) return ["No image has other rules or a bug."];
+        string rulesText = rules is null ? "unchanged rules" : $"rules that change {rules}";
+        string bugsText = string.Join(", and ", bugs.DefaultIfEmpty("no bug"));
+        return [$"{opening} {rulesText}, and {bugsText}." + string.Concat(conditions)];
 
         static string? FormatShares(IEnumerable<(long PerBillion, Difference Kind)> all) => all.Any()
             ? string.Join(" or ", all.GroupBy(entry => entry.Kind, entry => entry.PerBillion).OrderBy(kind => kind.Key)

@@ -42,6 +42,7 @@ internal static class Evaluator
         IEnumerable<string>? metrics = null)
     {
         string[] namedMetrics = [.. runs.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.ListExtraMetrics(runs)];
+        // In a study of an upgrade's cost in which no node can diverge, block finality is compared too.
         bool comparesLatencies = runs.Scenario is { Subject.Value: AnswerSubject.Price, Compression: null };
         string[] latencyMetrics = comparesLatencies ? [.. LatencySubject.BlockFinality.Except(namedMetrics)] : [];
         ScenarioOutcome common = CommonOutcome(runs);
@@ -50,6 +51,7 @@ internal static class Evaluator
         result = result with
         {
             HasStudyDefaults = runs.Scenario.HasStudyDefaults,
+            // An upgrade study's overloads are among the common problems already.
             Problems = [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.Overloads(comparison)],
         };
         if (runs.Scenario.ReportedArms is not [])
@@ -116,6 +118,7 @@ internal static class Evaluator
         if (runs.Scenario.OrderingArms.Count > 0)
         {
             LimitationsResult limitations = LimitationsEvaluation.Evaluate(runs, grid);
+            // The run to replay is that of the worst ordering, under the mechanism that the study is about.
             RunExample? example = limitations.Mechanisms.First(mechanism => mechanism.Name == limitations.Subject)
                 .Orderings.MaxBy(ordering => ordering.Outcome)?.Run;
             return common with
@@ -134,14 +137,15 @@ internal static class Evaluator
         BoundEvaluation bounds = new(runs);
         ScenarioResult result = CreateCommonResult(runs, bounds);
         Measurement[] measured = runs.Measured;
+        ScenarioResult? divergenceResult =
+            runs.Divergence is null ? null : result with { PlannedSubject = AnswerSubject.Risk };
+        RunKey? example = result.RareCause is { } risks ? risks.ExampleRun() : FindTroubledRun(runs);
         return new ScenarioOutcome(result, measured)
         {
             Source = runs,
-            DivergenceReport =
-                (runs.Divergence is null ? null : result with { PlannedSubject = AnswerSubject.Risk }, measured),
+            DivergenceReport = (divergenceResult, measured),
             FailureMessages = bounds.FailureMessages,
-            Example = (result.RareCause is { } risks ? risks.ExampleRun() : FindTroubledRun(runs))
-                ?? measured.FirstOrDefault()?.Key,
+            Example = example ?? measured.FirstOrDefault()?.Key,
         };
     }
 
@@ -184,21 +188,34 @@ internal static class Evaluator
             Caveats = PlanCaveats.FindAll(byCondition.Concat(runs.SelectVariants(scenario.Challenge))
                 .Select(variant => variant.Completed.Select(run => run.Run))),
             IdleKeys = scenario.IdleKeys?.Value ?? [],
-            IgnoredFlags = [.. scenario.IgnoredFlags.Concat(runs.Variants.SelectMany(
-                variant => variant.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags),
-                (variant, flag) => $"Under '{variant.Scenario.Variant}': {flag}"))],
+            IgnoredFlags = ListIgnoredFlags(runs),
             SetsWithRules = RuleEvaluation.FindSetsWithRules(runs),
             SetsWithLeaderOnlyFinality = RuleEvaluation.FindSetsWithLeaderOnlyFinality(scenario),
             RuleRollouts = RuleEvaluation.FindRollouts(runs),
             Expectations = [.. bounds.Tallies],
             Bounds = bounds.All,
             Divergence = runs.Divergence,
-            ScheduleEstimates = StudyEstimates.Of(scenario)
-                .WithDecidingInput(runs.Completed.Select(run => run.Run.Set.Name))
-                is [_, ..] estimates ? estimates : null,
+            ScheduleEstimates = FindScheduleEstimates(runs),
             Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
             TimeCompression = scenario.Compression,
         });
+    }
+
+    /// <summary>The scenario's notes on ignored flags, and those that only a variant has.</summary>
+    private static IReadOnlyList<string> ListIgnoredFlags(ScenarioRuns runs) =>
+    [
+        .. runs.Scenario.IgnoredFlags,
+        .. from variant in runs.Variants
+           from note in variant.Scenario.IgnoredFlags.Except(runs.Scenario.IgnoredFlags)
+           select $"Under '{variant.Scenario.Variant}': {note}",
+    ];
+
+    /// <summary>The risks that are calculated from the upgrade's schedule, without simulating; null for none.</summary>
+    private static IReadOnlyList<ScheduleEstimate>? FindScheduleEstimates(ScenarioRuns runs)
+    {
+        var estimates =
+            StudyEstimates.Of(runs.Scenario).WithDecidingInput(runs.Completed.Select(run => run.Run.Set.Name));
+        return estimates is [_, ..] ? estimates : null;
     }
 
     /// <summary>Evaluates the control: the same seeds without the scenario's faults. Its problems never fail the
@@ -239,9 +256,9 @@ internal static class Evaluator
     private static IReadOnlyList<AssumptionRow> ListAssumptions(ScenarioRuns runs)
     {
         if (runs.Scenario.Inputs is null) return [];
-        IEnumerable<ScenarioRuns> variants = runs.SelectVariants(runs.Scenario.Conditions)
-            .Concat(runs.SelectVariants(runs.Scenario.Challenge)
-            .Where(variant => variant.Scenario.VariantLayers.Above.Any(layer => layer.Study is not null)));
+        IEnumerable<ScenarioRuns> studyChallenges = runs.SelectVariants(runs.Scenario.Challenge)
+            .Where(variant => variant.Scenario.VariantLayers.Above.Any(layer => layer.Study is not null));
+        IEnumerable<ScenarioRuns> variants = runs.SelectVariants(runs.Scenario.Conditions).Concat(studyChallenges);
         PlannedRun[] scripted = runs.IsStudy ? [] : [.. runs.Completed.Select(run => run.Run)
             .DistinctBy(run => run.Set.Name).Where(run => run.Spec.Upgrade is not null)];
         return ScenarioAssumptions.List(runs.Scenario,
@@ -272,7 +289,7 @@ internal static class Evaluator
         from answer in comparison.Challenged
         where answer.IsReversed || IsReversedAsRun(runs, answer)
         let challenged = SensitivityAnswer.Of(answer)
-        select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
+        select new ResultProblem(ProblemKind.VerdictReversed, Runs: 0, OfRuns: 0)
         {
             Metric = answer.Question.Metric.Name,
             Status = ResultStatus.CheckFailed,

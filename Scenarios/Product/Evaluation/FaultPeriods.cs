@@ -3,18 +3,18 @@ using FlowSim.Faults;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Finds the conditions whose faults end within their runs.</summary>
+/// <summary>Finds, for each condition of a scenario, the period that its temporary faults span.</summary>
 internal static class FaultPeriods
 {
-    /// <summary>The period of each such condition; null for none.</summary>
-    /// <param name="byCondition">The runs under each condition.</param>
-    public static FaultPeriod[]? FindAll(IEnumerable<(string Condition, ScenarioRuns Runs)> byCondition) =>
-        byCondition.Select(entry => FindAll(entry.Condition, entry.Runs))
-            .OfType<FaultPeriod>().ToArray() is [_, ..] periods
-            ? periods
-            : null;
+    /// <summary>The period of each condition that has a fault which ends within a run; null if none has.</summary>
+    public static FaultPeriod[]? FindAll(IEnumerable<(string Condition, ScenarioRuns Runs)> byCondition)
+    {
+        FaultPeriod[] periods =
+            [.. byCondition.Select(entry => Find(entry.Condition, entry.Runs)).OfType<FaultPeriod>()];
+        return periods.Length > 0 ? periods : null;
+    }
 
-    private static FaultPeriod? FindAll(string condition, ScenarioRuns variant)
+    private static FaultPeriod? Find(string condition, ScenarioRuns variant)
     {
         Window[] ended =
         [
@@ -26,7 +26,8 @@ internal static class FaultPeriods
         ];
         if (ended.Length == 0) return null;
         long[] lengths = [.. variant.Completed.Select(run => run.Record.EndedAtNanoseconds).Order()];
-        return new FaultPeriod(condition, Math.Round(new SimTime(lengths[lengths.Length / 2]).TotalSeconds),
+        double medianRunSeconds = Math.Round(new SimTime(lengths[lengths.Length / 2]).TotalSeconds);
+        return new FaultPeriod(condition, medianRunSeconds,
             ended.Min(window => window.From.TotalSeconds), ended.Max(window => window.Until.TotalSeconds));
     }
 }

@@ -13,10 +13,11 @@ internal static class ImpactEvaluation
     public static DivergenceResult WithImpact(
         this DivergenceResult result, IReadOnlyList<PlannedRun> planned, IReadOnlyList<ArmRuns> arms)
     {
-        if (arms.All(arm => arm.Runs.All(run => run.Divergence!.Performance is null))
-            || PlannedWindow.ImageChanges(planned) is not { } changes) return result;
+        bool isMeasured = arms.Any(arm => arm.Runs.Any(run => run.Divergence!.Performance is not null));
+        if (!isMeasured || PlannedWindow.ImageChanges(planned) is not { } changes) return result;
         ImpactPeriods periods = ImpactPeriods.Of(changes.From, result.Window);
-        if (periods.AfterFrom < changes.Until)
+        bool overlapsRollout = periods.AfterFrom < changes.Until;
+        if (overlapsRollout)
         {
             return result with
             {
@@ -35,7 +36,7 @@ internal static class ImpactEvaluation
         };
     }
 
-    /// <summary>An arm's impact. Transaction times come first only for a release with switches or flags.</summary>
+    /// <summary>An arm's impact. The transactions' latencies are listed last, unless the release changes pipeline settings or flags.</summary>
     private static RolloutImpact? ImpactOf(ArmRuns arm, ImpactPeriods periods)
     {
         var impact = RolloutImpact.Of(arm.Runs, periods);

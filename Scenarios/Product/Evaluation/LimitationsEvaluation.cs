@@ -6,21 +6,21 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>
-/// Judges which known limitations of Flow's upgrades a strategy overcomes. It uses runs that place events, such as a
-/// restart or a restore, in each order relative to the activation.
-/// </summary>
+/// <summary>Judges which of the four known limitations of Flow's upgrades one mechanism (a strategy with its settings) overcomes, and which of the working group's three goals it meets. It uses orderings: runs that place an event, such as a restart or a restore, in each order relative to the activation. The grid's scoreboard judges the criteria that need no ordering.</summary>
 internal sealed class LimitationsEvaluation(GridStudy grid, string name)
 {
-    /// <summary>The numbers of the four limitations, as the report lists them.</summary>
+    /// <summary>The numbers of the limitations, named for what overcomes them: all roles are upgraded, no node stops although operators follow the plan, joining nodes learn of the upgrade, and a node refuses blocks for which it is too new.</summary>
     private const int AllRoles = 1, NoStandby = 2, ReachesJoiners = 3, RefusesTooNew = 4;
+
+    /// <summary>The numbers of the goals.</summary>
+    private const int UpgradesAllRoles = 1, NeedsNoCoordination = 2, HasUnambiguousRules = 3;
 
     /// <summary>
     /// The hardest test of whether a node refuses blocks for which its image is too new: it has the new image but is
     /// restored from an old backup, so it has only old blocks to execute.
     /// </summary>
-    private static readonly Ordering OldBackup = new(
-        Role.Execution, OrderingEvent.Restore, UpgradePeriod.AfterActivation, true, UpgradePeriod.BeforeActivation);
+    private static readonly Ordering OldBackup = new(Role.Execution, OrderingEvent.Restore,
+        Time: UpgradePeriod.AfterActivation, IsImageNew: true, State: UpgradePeriod.BeforeActivation);
 
     public static LimitationsResult Evaluate(ScenarioRuns runs, GridStudy grid) => new(
         [.. grid.Strategies.Zip(runs.Scenario.OrderingArms,
@@ -35,20 +35,18 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
     {
         OrderingResult[] orderings = [.. Ordering.All.Select(ResultOf).OfType<OrderingResult>()];
         bool isComplete = Ordering.All.All(ordering => RunsOf(ordering.Name).Count == grid.Seeds);
-        // A limitation is overcome if all orderings were simulated and none shows it. The example is the given test.
+        // A limitation is overcome if all orderings were simulated and none shows it.
         CriterionResult JudgeByOrderings(int number, Ordering test) =>
             orderings.FirstOrDefault(ordering => ordering.Limitation == number) is { } counterexample
-                ? new CriterionResult(number, false, counterexample.Run)
-                : new CriterionResult(number, isComplete ? true : null, ResultOf(test)?.Run);
+                ? new CriterionResult(number, IsMet: false, counterexample.Run)
+                : new CriterionResult(number, IsMet: isComplete ? true : null, ResultOf(test)?.Run);
 
-        CriterionResult[] limitations =
-        [
-            Combine(AllRoles, JudgeByScoreboard(PlanCriteria.AllRoles),
-                JudgeByOrderings(AllRoles, PlanCriteria.LateJoin)),
-            Combine(NoStandby, JudgeByScoreboard(PlanCriteria.NoStandby)),
-            JudgeByOrderings(ReachesJoiners, PlanCriteria.LateJoin),
-            JudgeByOrderings(RefusesTooNew, OldBackup),
-        ];
+        CriterionResult allRolesByOrderings = JudgeByOrderings(AllRoles, PlanCriteria.LateJoin);
+        CriterionResult allRoles = Combine(AllRoles, JudgeByScoreboard(PlanCriteria.AllRoles), allRolesByOrderings);
+        CriterionResult noStandby = Combine(NoStandby, JudgeByScoreboard(PlanCriteria.NoStandby));
+        CriterionResult reachesJoiners = JudgeByOrderings(ReachesJoiners, PlanCriteria.LateJoin);
+        CriterionResult refusesTooNew = JudgeByOrderings(RefusesTooNew, OldBackup);
+        CriterionResult[] limitations = [allRoles, noStandby, reachesJoiners, refusesTooNew];
         Measurement? planned = RunsOf(OrderingGrid.AsPlanned).MaxBy(PauseOf);
         string[] assumes = [.. arm.Assumes];
         return new MechanismResult
@@ -60,8 +58,9 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
             Limitations = limitations,
             Goals =
             [
-                Combine(1, limitations[0]), Combine(2, limitations[1], JudgeByScoreboard(PlanCriteria.NoDivergence)),
-                Combine(3, limitations[2], limitations[3], JudgeByOrderings(AllRoles, PlanCriteria.LateJoin),
+                Combine(UpgradesAllRoles, allRoles),
+                Combine(NeedsNoCoordination, noStandby, JudgeByScoreboard(PlanCriteria.NoDivergence)),
+                Combine(HasUnambiguousRules, reachesJoiners, refusesTooNew, allRolesByOrderings,
                     JudgeByScoreboard(PlanCriteria.NoAmbiguity)),
             ],
             ExecutionPausedSeconds = planned is null ? null : PauseOf(planned),
@@ -70,6 +69,7 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
         };
     }
 
+    /// <summary>An ordering's worst outcome over its seeds; null if it has no runs.</summary>
     private OrderingResult? ResultOf(Ordering ordering)
     {
         if (RunsOf(ordering.Name).MaxBy(run => OrderingOutcomes.In(run, ordering)) is not { } run) return null;
@@ -94,11 +94,14 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
     {
         GridScore score =
             grid.Scoreboard.First(gridScore => (gridScore.Criterion, gridScore.Strategy) == (criterion, name));
+        // The example is a run that fails the criterion, if there is one.
         Measurement? shown = RunsOf(score.Conditions[0].Case).MinBy(run =>
             score.Conditions.All(condition => condition.Outcome.IsMet(run.Find(condition.Outcome.Metric.Name))));
         // While seeds are missing, a criterion that has not failed is undecided.
-        bool? isMet = score.Met < score.Seeds ? false : score.Seeds < score.Planned ? null : true;
-        return new CriterionResult(0, isMet, shown is null ? null : FindExample(shown));
+        bool? isMet = true;
+        if (score.Met < score.Seeds) isMet = false;
+        else if (score.Seeds < score.Planned) isMet = null;
+        return new CriterionResult(Number: 0, isMet, shown is null ? null : FindExample(shown));
     }
 
     /// <summary>

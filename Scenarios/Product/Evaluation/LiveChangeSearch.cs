@@ -4,24 +4,26 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Finds the live changes that some nodes did not get or did not keep.</summary>
+/// <summary>Finds the live changes (flow-go's <c>set-config</c> on running nodes) that some nodes missed, lost at a restart or refused, and those that a run ended too early for.</summary>
 internal static class LiveChangeSearch
 {
-    public static IEnumerable<ResultProblem> FindAll(ScenarioRuns runs) => runs.Completed
-        .Where(completed => completed.Run.Spec.LiveChanges.Count > 0)
-        .GroupBy(completed => runs.IsStudy
-            ? completed.Run.Set.Name : ProblemSearch.GroupOf(runs.Scenario, completed.Run.Set.Name))
-        .SelectMany(set => Partial([.. set.Select(run => run.Record.Measurement)]).Concat(Late([.. set]))
-            .Select(problem => problem with { Set = set.Key }));
+    public static IEnumerable<ResultProblem> FindAll(ScenarioRuns runs) =>
+        from completed in runs.Completed
+        where completed.Run.Spec.LiveChanges.Count > 0
+        let name = completed.Run.Set.Name
+        group completed by runs.IsStudy ? name : ProblemSearch.GroupOf(runs.Scenario, name) into set
+        from problem in FindGaps([.. set.Select(run => run.Record.Measurement)]).Concat(Late([.. set]))
+        select problem with { Set = set.Key };
 
-    private static IEnumerable<ResultProblem> Partial(Measurement[] runs) =>
+    private static IEnumerable<ResultProblem> FindGaps(Measurement[] runs) =>
     [
-        .. Partial(ProblemKind.ChangeMissed, runs, run => run.ChangeGaps?.Missed ?? 0),
-        .. Partial(ProblemKind.ChangeUndone, runs, run => run.ChangeGaps?.Undone ?? 0),
-        .. Partial(ProblemKind.ChangeRefused, runs, run => run.ChangeGaps?.Refused ?? 0),
+        .. FindGap(ProblemKind.ChangeMissed, runs, run => run.ChangeGaps?.Missed ?? 0),
+        .. FindGap(ProblemKind.ChangeUndone, runs, run => run.ChangeGaps?.Undone ?? 0),
+        .. FindGap(ProblemKind.ChangeRefused, runs, run => run.ChangeGaps?.Refused ?? 0),
     ];
 
-    private static ResultProblem[] Partial(ProblemKind kind, Measurement[] runs, Func<Measurement, int> nodes)
+    /// <summary>One problem for the runs in which any node has this kind of gap; empty if there are none.</summary>
+    private static ResultProblem[] FindGap(ProblemKind kind, Measurement[] runs, Func<Measurement, int> nodes)
     {
         Measurement[] affected = [.. runs.Where(run => nodes(run) > 0)];
         if (affected.Length == 0) return [];
@@ -30,16 +32,17 @@ internal static class LiveChangeSearch
         return [Problem(kind, [.. affected.Select(run => run.Key)], runs.Length, detail) with { Nodes = max }];
     }
 
-    private static IEnumerable<ResultProblem> Late(CompletedRun[] runs) => runs
-        .SelectMany(completed =>
-            LiveChangeRules.EndingAfter(completed.Run, new SimTime(completed.Record.EndedAtNanoseconds)).Take(1),
-            (completed, change) => (completed.Run.Key, Change: change))
-        .GroupBy(entry => (Text: LiveChangeRules.TooLate(entry.Change), End: LiveChangeRules.NeededEnd(entry.Change)),
-            entry => entry.Key)
-        .Select(same => Problem(ProblemKind.ActionTooLate, [.. same], runs.Length, same.Key.Text) with
+    /// <summary>Reports each run's first change that ends after the run. Runs with the same change share a problem.</summary>
+    private static IEnumerable<ResultProblem> Late(CompletedRun[] runs) =>
+        from completed in runs
+        let end = new SimTime(completed.Record.EndedAtNanoseconds)
+        from change in LiveChangeRules.EndingAfter(completed.Run, end).Take(1)
+        let description = (Text: LiveChangeRules.TooLate(change), NeededEnd: LiveChangeRules.NeededEnd(change))
+        group completed.Run.Key by description into keys
+        select Problem(ProblemKind.ActionTooLate, [.. keys], runs.Length, keys.Key.Text) with
         {
-            NeededSeconds = same.Key.End.TotalSeconds,
-        });
+            NeededSeconds = keys.Key.NeededEnd.TotalSeconds,
+        };
 
     private static ResultProblem Problem(ProblemKind kind, RunKey[] affected, int runs, string detail) =>
         new(kind, affected.Length, runs) { Example = affected[0], Affected = affected, Detail = detail };

@@ -33,10 +33,12 @@ internal static class OverloadSearch
                    IsInDivergence = runs.Scenario.Strata is null,
                },
         ];
-        return runs.Scenario is { Map: null, Grid: null, Arms.Count: 0 } ? trends : trends.Concat(OfStages(runs)
-            .Where(stage => !trends.Any(trend => trend.Set == stage.Set)));
+        bool isPlainComparison = runs.Scenario is { Map: null, Grid: null, Arms.Count: 0 };
+        if (isPlainComparison) return trends;
+        return trends.Concat(OfStages(runs).Where(stage => !trends.Any(trend => trend.Set == stage.Set)));
     }
 
+    /// <summary>The pipeline stages whose median load in a set exceeds 1, their capacity. Forked runs do not count.</summary>
     private static IEnumerable<ResultProblem> OfStages(ScenarioRuns runs) =>
         from cell in runs.Measured.Where(run => run.ForkedSince is null)
             .GroupBy(run => run.Key.Set)

@@ -12,16 +12,19 @@ namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Finds halts, forks, failed runs, early ends, overloads and missed expectations in a scenario's runs.
 /// </summary>
-/// <remarks>All cached runs are searched, but only those that the command asked for affect its exit code.</remarks>
+/// <remarks>All cached runs are searched, but only those that the command asked for affect its exit code: a problem that only other runs have is marked <c>IsUnselected</c>. A failed run whose failure <c>IsResult</c> violated an invariant because more nodes were faulty than the protocol tolerates; any other is a lost worker or a bug. An arm is one set's part of a divergence result.</remarks>
 internal static class ProblemSearch
 {
     /// <summary>The problems in the base case and all model variants, most severe kind first.</summary>
-    public static IReadOnlyList<ResultProblem> FindAll(ScenarioRuns runs, BoundEvaluation? bounds = null) =>
-    [
-        .. runs.Variants.Prepend(runs).SelectMany(variant => FindInVariant(variant, runs.Divergence).Select(problem =>
-                ReferenceEquals(variant, runs) ? problem : problem with { Condition = variant.Scenario.Variant }))
-            .Concat((bounds ?? new BoundEvaluation(runs)).Problems()).OrderBy(problem => problem.Kind),
-    ];
+    public static IReadOnlyList<ResultProblem> FindAll(ScenarioRuns runs, BoundEvaluation? bounds = null)
+    {
+        IEnumerable<ResultProblem> inRuns =
+            from variant in runs.Variants.Prepend(runs)
+            from problem in FindInVariant(variant, runs.Divergence)
+            select ReferenceEquals(variant, runs) ? problem : problem with { Condition = variant.Scenario.Variant };
+        bounds ??= new BoundEvaluation(runs);
+        return [.. inRuns.Concat(bounds.Problems()).OrderBy(problem => problem.Kind)];
+    }
 
     /// <summary>Finds violations, forks, halts and incorrect seals per set. A map or grid pools its sets.</summary>
     /// <param name="runs">The scenario's runs that have a result.</param>
@@ -32,8 +35,7 @@ internal static class ProblemSearch
     {
         HashSet<RunKey> requestedKeys = [.. requested.Select(run => run.Key)];
         var bySet = runs.ToLookup(run => GroupOf(scenario, run.Key.Set));
-        foreach (string? set in scenario.Sets.Select(set => GroupOf(scenario, set.Name))
-            .Distinct())
+        foreach (string? set in scenario.Sets.Select(set => GroupOf(scenario, set.Name)).Distinct())
         {
             string[] violations = [.. broken.Where(run => GroupOf(scenario, run.Set) == set).Select(run => run.What)];
             int runCount = bySet[set].Count() + violations.Length;
@@ -128,17 +130,19 @@ internal static class ProblemSearch
             [.. OfChains(runs.Scenario, runs.Measured, violations, runs.OnlyRequested.Measured)
                 .Select(AddViolatingRuns)];
         DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => arm.Scenario == runs.Scenario.Name) ?? []];
-        // If a parameter set has a divergence result, report that result's halts. It detects more halts, such as a
-        // stall that began during a rollout.
         return
         [
             .. FindFailedRuns(runs), .. OfEarlyEnds(runs), .. arms.SelectMany(arm => FindHaltsOfArm(runs, arm)),
             .. FindGossipProblems(runs), .. FindDivergedExecution(runs),
             .. new UnfinishedSearch(runs, divergence).Problems(),
             .. OverloadSearch.FindAll(runs, arms), .. LiveChangeSearch.FindAll(runs),
-            .. chains.Where(problem => problem.Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork
-                or ProblemKind.IncorrectSeal || !arms.Any(arm => problem.Set is null || arm.Set == problem.Set)),
+            .. chains.Where(problem => !IsHaltOfArm(problem)),
         ];
+
+        // An arm reports its set's halts itself. It detects more, such as a stall that began during a rollout.
+        bool IsHaltOfArm(ResultProblem problem) =>
+            problem.Kind is not (ProblemKind.ProtocolViolation or ProblemKind.Fork or ProblemKind.IncorrectSeal)
+            && arms.Any(arm => problem.Set is null || arm.Set == problem.Set);
 
         ResultProblem AddViolatingRuns(ResultProblem problem) =>
             problem.Kind is not ProblemKind.ProtocolViolation ? problem : problem with

@@ -7,8 +7,7 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>
-/// Computes risks and problems of a study whose seeds are stratified by a rare event (<c>rare-cause</c>). Strata are
-/// never pooled.
+/// Computes risks and problems of a study whose seeds are stratified by a rare event (<c>rare-cause</c>), such as a restore during the upgrade. A stratum has the seeds with the same kind of event and the same range of lost nodes. Strata are never pooled. The seeds are either screened, and then supplemented by ordinary ones, or have the event with a known probability.
 /// </summary>
 internal static class RareCauseEvaluation
 {
@@ -28,9 +27,14 @@ internal static class RareCauseEvaluation
             { LostNodes = part.Lost })];
         DivergenceResult? ordinary =
             strata.Ordinary.Count == 0 ? null : runs.SelectSeeds(strata.Ordinary.Contains).Divergence;
-        RareCauseResult? risks = samples.Length == 0 ? null
-            : strata.Screening is { } screening ? RareCauseResult.Of(screening, samples, ordinary)
-            : RareCauseResult.Of(cause.Event, cause.Role, strata.Probability, samples);
+        RareCauseResult? risks = null;
+        if (samples.Length > 0)
+        {
+            risks = strata.Screening is { } screening
+                ? RareCauseResult.Of(screening, samples, ordinary)
+                : RareCauseResult.Of(cause.Event, cause.Role, strata.Probability, samples);
+        }
+
         return result with
         {
             Problems = [.. parts.SelectMany(part => ProblemSearch.FindAll(part.Runs)

@@ -18,16 +18,18 @@ internal static class RuleEvaluation
     /// <summary>The extra metrics that a comparison of consensus rules always shows.</summary>
     /// <remarks>Finality latency ends when the first node finalizes. That favours <c>finalize-on-qc</c> if only the
     /// next leader has the QC, so the latency over all nodes is shown too.</remarks>
-    public static string[] ListExtraMetrics(ScenarioRuns runs) => !Compares(runs.Scenario) || runs.IsStudy ? [] :
-    [
-        PipelineMetrics.MessagesPerBlock.Name,
-        .. runs.Scenario.Sets.Any(set => set.Parameters.Rules is { ChoosesLeaders: true })
-            && runs.Completed.Any(run => run.Record.Measurement[BlockShares.Min.Name] is not null)
-            ? (string[])[BlockShares.Min.Name] : [],
-        .. FindSetsWithLeaderOnlyFinality(runs.Scenario).Length > 0 ? (string[])[FinalityTimes.P50.Name] : [],
-    ];
+    public static string[] ListExtraMetrics(ScenarioRuns runs)
+    {
+        if (!Compares(runs.Scenario) || runs.IsStudy) return [];
+        List<string> metrics = [PipelineMetrics.MessagesPerBlock.Name];
+        bool hasLeaderRule = runs.Scenario.Sets.Any(set => set.Parameters.Rules is { ChoosesLeaders: true });
+        if (hasLeaderRule && runs.Completed.Any(run => run.Record.Measurement[BlockShares.Min.Name] is not null))
+            metrics.Add(BlockShares.Min.Name);
+        if (FindSetsWithLeaderOnlyFinality(runs.Scenario).Length > 0) metrics.Add(FinalityTimes.P50.Name);
+        return [.. metrics];
+    }
 
-    /// <inheritdoc cref="ScenarioResult.SetsWithLeaderOnlyFinality"/>
+    /// <summary>The sets that finalize on a QC without broadcasting it, so that only the next leader gains.</summary>
     public static string[] FindSetsWithLeaderOnlyFinality(Scenario scenario) =>
     [
         .. scenario.Sets.Where(set => set.Parameters.Rules is { FinalizesOnQc: true, BroadcastsQc: false })
@@ -48,12 +50,14 @@ internal static class RuleEvaluation
     /// all nodes at once, so it is not a rollout.</remarks>
     public static RuleRollout[]? FindRollouts(ScenarioRuns scenarioRuns)
     {
+        bool hasScreenedSeeds = scenarioRuns.Scenario.Strata is not null;
+        if (hasScreenedSeeds) return null;
         RuleRollout[] all =
         [
             .. from set in scenarioRuns.Completed.GroupBy(completed => completed.Run.Set.Name)
                let spec = set.First().Run.Spec
-               where scenarioRuns.Scenario.Strata is null && spec.AllRules.Skip(1).Any()
-                   && spec.Upgrade!.Strategy.Spork is null
+               let hasSeveralRules = spec.AllRules.Skip(1).Any()
+               where hasSeveralRules && spec.Upgrade!.Strategy.Spork is null
                let runs = set.Select(run => run.Record.Measurement).Where(run => !StaysInactive(spec, run)).ToArray()
                where runs.Any(run => ChangesRules(spec, run))
                select new RuleRollout(set.Key, spec.AllRules.All(rules => rules.Activation is null),
@@ -77,11 +81,13 @@ internal static class RuleEvaluation
     private static bool ChangesRules(RunSpec spec, Measurement run)
     {
         ConsensusRules?[] used = [.. spec.Upgrade!.Images.Zip(spec.ImageParameters)
-            .Where(image => run.Starts.Any(start => start.Role is Role.Consensus
-                && start.Image == image.First.Name))
-            .Select(image => image.Second.Rules).Distinct()];
-        return used.Select(rules => (rules ?? ConsensusRules.FlowGo) with { Activation = null })
-            .Concat(used.Select(rules => rules?.Activation?.Before).OfType<ConsensusRules>()).Distinct().Skip(1).Any();
+            .Where(image => RanOnConsensusNode(image.First.Name)).Select(image => image.Second.Rules).Distinct()];
+        var afterActivation = used.Select(rules => (rules ?? ConsensusRules.FlowGo) with { Activation = null });
+        var beforeActivation = used.Select(rules => rules?.Activation?.Before).OfType<ConsensusRules>();
+        return afterActivation.Union(beforeActivation).Count() > 1;
+
+        bool RanOnConsensusNode(string image) =>
+            run.Starts.Any(start => start.Role is Role.Consensus && start.Image == image);
     }
 
     /// <summary>

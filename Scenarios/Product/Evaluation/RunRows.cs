@@ -8,13 +8,16 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Collects the rows of <c>all-runs.csv</c>.</summary>
+/// <summary>Collects the rows of <c>all-runs.csv</c>, one per run. A row also has its set's levels: the value of each factor that the scenario varies, such as the strategy or a swept input.</summary>
 internal static class RunRows
 {
     /// <summary>Every run behind an outcome, and those that failed.</summary>
-    public static IReadOnlyList<RunRow> List(ScenarioOutcome outcome) => outcome.Rows
-        ?? (outcome.Source is { } runs ? List(runs, outcome.Result.RareCause, FactorsOf(runs.Scenario))
-            : List(outcome.Runs));
+    public static IReadOnlyList<RunRow> List(ScenarioOutcome outcome)
+    {
+        if (outcome.Rows is { } rows) return rows;
+        if (outcome.Source is not { } runs) return List(outcome.Runs);
+        return List(runs, outcome.Result.RareCause, FactorsOf(runs.Scenario));
+    }
 
     /// <summary>The rows of runs whose plan is not stored.</summary>
     public static RunRow[] List(IEnumerable<Measurement> runs) => [.. runs.Select(run => new RunRow(run.Key, run))];
@@ -24,28 +27,29 @@ internal static class RunRows
     public static RunRow[] List(ScenarioRuns runs, RareCauseResult? rareCause,
         Func<string, IReadOnlyList<FactorLevel>> factors)
     {
-        // A run's counts are those of the result that is printed, which covers its conditions too.
-        ILookup<RunKey, CountedRun> counted = runs.Variants.Prepend(runs).Select(variant => variant.Divergence)
-            .Concat(rareCause?.Samples.Select(sample => sample.Result) ?? []).SelectMany(rates => rates?.Arms ?? [])
+        // A run takes its divergence counts from the first result that has it. That is the printed one, which covers the conditions too.
+        IEnumerable<DivergenceResult?> results = runs.Variants.Prepend(runs).Select(variant => variant.Divergence)
+            .Concat(rareCause?.Samples.Select(sample => sample.Result) ?? []);
+        ILookup<RunKey, CountedRun> counted = results.SelectMany(result => result?.Arms ?? [])
             .SelectMany(arm => arm.Counted).ToLookup(run => run.Key);
         var weights = (rareCause is null ? [] : RunWeight.AllIn(rareCause)).ToDictionary(weight => weight.Run);
-        IReadOnlySet<ulong>? ordinarySeeds = runs.Scenario.Strata?.Ordinary is { Count: > 0 } seeds
-            ? seeds : null;
-        return
-        [
-            .. runs.Variants.Prepend(runs).SelectMany(variant => variant.Completed
-                .Select(run => List(run.Run, run.Record))
-                .Concat(variant.Failures.Select(run =>
-                    List(run.Run, null) with { IsViolation = run.Failure!.IsResult }))
-                .DistinctBy(row => row.Key).Select(row => row with
-                {
-                    Factors = factors(row.Key.Set),
-                    Chance = ChanceOf(runs.Scenario.Chances, variant.Scenario.Condition),
-                    Counted = counted[row.Key].FirstOrDefault(),
-                    Weighted = weights.GetValueOrDefault(row.Key),
-                    IsOrdinary = ordinarySeeds?.Contains(row.Key.Seed),
-                })),
-        ];
+        IReadOnlySet<ulong>? ordinarySeeds = runs.Scenario.Strata?.Ordinary is { Count: > 0 } seeds ? seeds : null;
+        return [.. runs.Variants.Prepend(runs).SelectMany(RowsOf)];
+
+        IEnumerable<RunRow> RowsOf(ScenarioRuns variant)
+        {
+            IEnumerable<RunRow> completed = variant.Completed.Select(run => List(run.Run, run.Record));
+            IEnumerable<RunRow> failed = variant.Failures
+                .Select(run => List(run.Run, record: null) with { IsViolation = run.Failure!.IsResult });
+            return completed.Concat(failed).DistinctBy(row => row.Key).Select(row => row with
+            {
+                Factors = factors(row.Key.Set),
+                Chance = ChanceOf(runs.Scenario.Chances, variant.Scenario.Condition),
+                Counted = counted[row.Key].FirstOrDefault(),
+                Weighted = weights.GetValueOrDefault(row.Key),
+                IsOrdinary = ordinarySeeds?.Contains(row.Key.Seed),
+            });
+        }
     }
 
     /// <summary>The row of one run, without what only its study knows.</summary>
@@ -72,7 +76,7 @@ internal static class RunRows
     public static IEnumerable<(string Name, FactorLevel[] Levels)> LevelsIn(Scenario scenario) => scenario switch
     {
         { Arms.Count: > 0 } => scenario.Arms.Select(arm => (arm.Set, (FactorLevel[])
-            [new("strategy", arm.Strategy, null), new("series", arm.Series, null), .. arm.Factors])),
+            [new("strategy", arm.Strategy, Value: null), new("series", arm.Series, Value: null), .. arm.Factors])),
         { Map.Text: { X: var x, Y: var y } } =>
             from down in y.Levels
             from across in x.Levels
@@ -82,15 +86,18 @@ internal static class RunRows
         _ => scenario.Sets.Select(set => (set.Name, SweepFactors.LevelsOf(set))),
     };
 
-    private static FactorLevel OfAxis(WrittenAxis axis, WrittenLevel level) => axis.IsSets
-        ? new FactorLevel(axis.Name, level.Label, null)
-        : axis.Input is { } input ? SweepFactors.LevelOf(new(input, level.Value!)) with { Factor = axis.Name }
-        : Level(axis.Name, level.Label.Replace(" ", ""));
+    private static FactorLevel OfAxis(WrittenAxis axis, WrittenLevel level)
+    {
+        if (axis.IsSets) return new FactorLevel(axis.Name, level.Label, Value: null);
+        if (axis.Input is not { } input) return Level(axis.Name, level.Label.Replace(" ", ""));
+        return SweepFactors.LevelOf(new(input, level.Value!)) with { Factor = axis.Name };
+    }
 
     private static IEnumerable<(string, FactorLevel[])> OfCells(Scenario scenario, params string[] factors) =>
         scenario.Sets.Select(set => (set.Name, factors.Zip(set.Cell, (factor, part) =>
-            factor is "sensitivity" ? Level(factor, part) : new FactorLevel(factor, part, null)).ToArray()));
+            factor is "sensitivity" ? Level(factor, part) : new FactorLevel(factor, part, Value: null)).ToArray()));
 
+    /// <summary>A condition's probability; the base case has what the others leave. Null if it has none.</summary>
     private static double? ChanceOf(Chances chances, string condition)
     {
         if (chances.All.Count == 0) return null;

@@ -33,7 +33,7 @@ internal sealed class SameRuns
     /// <summary>The digests of all seeds, by which equal sets can be grouped.</summary>
     public string Digests { get; }
 
-    /// <inheritdoc cref="Measurement.EscapesVariant"/>
+    /// <summary>Whether the set overrides a value that the model variant changes, so that its runs do not test that change.</summary>
     public bool EscapesVariant => runs[0].Record.Measurement.EscapesVariant;
 
     private Scenario Scenario => runs[0].Run.Scenario;
@@ -58,10 +58,12 @@ internal sealed class SameRuns
 
     /// <summary>Whether no seed can make the runs differ: their inputs are equal, or differ only in keys that take no
     /// effect.</summary>
-    public bool MustRepeat(SameRuns other) =>
-        (runs.Zip(other.runs).All(pair => pair.First.Run.InputHash == pair.Second.Run.InputHash)
-            && otherSeedsInputs.Value is { } hashes && hashes == other.otherSeedsInputs.Value)
-        || DiffersInIdleKeys(other);
+    public bool MustRepeat(SameRuns other)
+    {
+        bool hasSameInputs = runs.Zip(other.runs).All(pair => pair.First.Run.InputHash == pair.Second.Run.InputHash)
+            && otherSeedsInputs.Value is { } hashes && hashes == other.otherSeedsInputs.Value;
+        return hasSameInputs || DiffersInIdleKeys(other);
+    }
 
     /// <summary>The keys in which two sets differ; empty if the scenario does not list them.</summary>
     public string[] KeysVersus(SameRuns other) =>

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <content>The comparisons of the sets.</content>
+/// <content>The comparisons of the parameter sets. ScenarioRuns.cs loads and selects the runs. A condition is a variant in which the sets are also ranked, and a challenge is one in which the verdict must hold. The primary metrics are those under <c>decides</c>; <c>Criteria.Deciding</c> supplies median finality if there are none.</content>
 internal sealed partial record ScenarioRuns
 {
     /// <summary>The verdicts in the variants under <c>challenge</c>.</summary>
@@ -19,7 +19,7 @@ internal sealed partial record ScenarioRuns
     /// </summary>
     public StudyComparison Comparison => CompareWith([]);
 
-    /// <summary>The same, with verdicts on the periods of some further metrics.</summary>
+    /// <summary>As <see cref="Comparison"/>, but the given metrics are also judged in each period of a disturbance.</summary>
     internal StudyComparison CompareWith(IEnumerable<string> metrics) =>
         Judge(Scenario.Criteria with { Named = [.. metrics, .. Scenario.NamedMetrics.Select(metric => metric.Name)] });
 
@@ -40,7 +40,8 @@ internal sealed partial record ScenarioRuns
     };
 
     /// <summary>How each scenario condition changes each primary metric; empty without conditions and limits.</summary>
-    public IReadOnlyList<CostStudy> Costs => RunsByCondition.Count == 0 && Limits.Count == 0 ? []
+    public IReadOnlyList<CostStudy> Costs => RunsByCondition.Count == 0 && Limits.Count == 0
+        ? []
         : CostsOf([.. PrimaryMetrics, .. PrimaryMetrics.SelectMany(RankingPeriods)]);
 
     private IEnumerable<MetricDefinition> PrimaryMetrics =>
@@ -53,7 +54,8 @@ internal sealed partial record ScenarioRuns
         Measurement[] runs = [.. Variants.Prepend(this).SelectMany(variant => variant.Measured)];
         if (!Scenario.Criteria.Deciding.RanksByPeriod(metric.Name)) yield break;
         if (runs.Any(run => run.IsDisturbed)) yield return PeriodMetrics.In(metric.Name, Period.After);
-        if (runs.Any(run => run.Periods?.HasDuring is true)) yield return PeriodMetrics.In(metric.Name, Period.During);
+        bool hasTemporaryDisturbance = runs.Any(run => run.Periods?.HasDuring is true);
+        if (hasTemporaryDisturbance) yield return PeriodMetrics.In(metric.Name, Period.During);
     }
 
     /// <summary>How each scenario condition changes the given metrics.</summary>
@@ -66,7 +68,7 @@ internal sealed partial record ScenarioRuns
             .Distinct().Select(metric => CostStudy.Of(new VariantRuns(Condition, Comparable), RunsByCondition, metric)),
     ];
 
-    /// <summary>The comparison of sets in the base case and every simulated model variant.</summary>
+    /// <summary>The comparison of sets in the base case and every simulated model variant. It ranks by the first primary metric, in its first ranking period if it has any.</summary>
     public RobustnessStudy Robustness => RobustnessStudy.Of(
         RankingPeriods(PrimaryMetrics.First()).FirstOrDefault(PrimaryMetrics.First()),
         [
@@ -80,10 +82,9 @@ internal sealed partial record ScenarioRuns
     /// The criteria for comparing parameter sets within this model variant. Downtime is not a primary metric if the
     /// variant's condition has a probability (<c>chance</c>).
     /// </summary>
-    private Criteria VariantCriteria => !Scenario.HasChance ? Scenario.Criteria.Deciding : Scenario.Criteria with
-    {
-        Decides = [.. Scenario.Criteria.Decides.Except([WindowMetrics.Downtime.Name])],
-    };
+    private Criteria VariantCriteria => Scenario.HasChance
+        ? Scenario.Criteria with { Decides = [.. Scenario.Criteria.Decides.Except([WindowMetrics.Downtime.Name])] }
+        : Scenario.Criteria.Deciding;
 
     /// <summary>The comparison of sets in this model variant alone.</summary>
     private VariantComparison SetComparison
@@ -95,9 +96,11 @@ internal sealed partial record ScenarioRuns
                 StudyComparison.Of(runs.Runs, VariantCriteria) with { Violated = Violated })
             {
                 Instead = string.Join(", ", Scenario.Origin.Alternatives),
-                Out = [.. Scenario.Sets.Select(set => set.Name).Where(set => Limits.Any(limit =>
-                    limit.HoldsIn(Condition) && limit.FindBreach(set, runs) is { IsSignificant: true }))],
+                Out = [.. Scenario.Sets.Select(set => set.Name).Where(BreaksLimit)],
             };
+
+            bool BreaksLimit(string set) =>
+                Limits.Any(limit => limit.HoldsIn(Condition) && limit.FindBreach(set, runs) is { IsSignificant: true });
         }
     }
 
@@ -110,8 +113,7 @@ internal sealed partial record ScenarioRuns
     private IReadOnlyList<SetLimit> Limits => [.. WrittenLimits
         .Where(limit => limit.HoldsIn(Condition) || RunsByCondition.Any(runs => limit.HoldsIn(runs.Condition)))];
 
-    /// <summary>All of the scenario's <c>limits</c>. One on downtime skips the conditions with a probability, as the
-    /// expected downtime includes those.</summary>
+    /// <summary>All of the scenario's <c>limits</c>. A limit on downtime is not checked in conditions that have a probability, as the base case's expected downtime includes those.</summary>
     internal IEnumerable<SetLimit> WrittenLimits => Scenario.Limits.Select(limit => limit.AsSetLimit)
         .Select(limit => limit.Limit.Metric != WindowMetrics.Downtime ? limit
             : limit with { NotIn = [.. Scenario.Chances.All.Select(chance => chance.Condition)] });

@@ -11,8 +11,8 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>The input of evaluation: the cached runs of one scenario, from this command and earlier ones. The base case
-/// holds one more instance for each of its model variants.</summary>
+/// <summary>The input of evaluation: the cached runs of one scenario, from this command and earlier ones. The base case holds one more instance for each of its model variants.</summary>
+/// <remarks>This part loads the runs, selects among them, and gives their measurements in the forms that the evaluations need. ScenarioRuns.Verdicts.cs compares the sets. A violation is a run that failed because more nodes were faulty than the protocol tolerates (<c>Failure.IsResult</c>).</remarks>
 /// <param name="Planned">The number of planned runs.</param>
 /// <param name="Completed">The cached runs: the baseline's, and then the others in plan order.</param>
 internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IReadOnlyList<CompletedRun> Completed)
@@ -73,6 +73,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         PlannedRun[] planned = [.. plan.Where(run => run.Scenario == scenario)];
         bool keepsViews = isBaseCase && ShowsViews(scenario), keepsTimeline = plan.Count <= TimelineLimit;
         List<(PlannedRun Run, RunRecord Record)> found = [];
+        // The baseline's runs come first.
         foreach (PlannedRun run in planned.OrderBy(run => run.Set.Name != baseline))
         {
             if (find(run) is { } record) found.Add((run, keepsViews ? record : record.Compact(keepsTimeline)));
@@ -83,16 +84,17 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
             found = [.. found.Select(pair => (pair.Run, pair.Record.Compact()))];
         EvaluationPlan evaluationPlan = new(scenario, () => planned);
         CompletedRun[] runs = new RunCompletion(evaluationPlan).Complete(found);
+        // Studies of a rare cause or of orderings must not pool their runs.
+        bool hasOwnDivergenceEvaluation = scenario is not { Strata: null, OrderingArms: [] };
         return new ScenarioRuns(scenario, planned.Length, runs)
         {
             EvaluationPlan = evaluationPlan,
             Find = find,
-            Divergence = scenario is { Strata: null, OrderingArms: [] }
-                ? DivergenceEvaluation.Evaluate(planned, runs)
-                : null,
+            Divergence = hasOwnDivergenceEvaluation ? null : DivergenceEvaluation.Evaluate(planned, runs),
         };
     }
 
+    /// <summary>Adds each run's downtime as a mean over the conditions, weighted by their probabilities.</summary>
     /// <param name="variants">The runs of all model variants of the scenario.</param>
     private ScenarioRuns AddExpectedDowntime(ScenarioRuns[] variants) => this with
     {
@@ -100,11 +102,10 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
             .AddExpectedDowntime(Completed, variants.SelectMany(variant => variant.Completed)),
     };
 
-    /// <summary>The runs of a scenario's only set without its faults and mishaps; null for none.</summary>
+    /// <summary>The control: the runs of a scenario's only set, repeated without its faults and operators' mistakes; null for none.</summary>
     internal ScenarioRuns? Control { get; private init; }
 
-    /// <summary>Adds the control, but only if every seed has one. Otherwise, the two would also differ by chance.
-    /// </summary>
+    /// <summary>Adds the control, but only if it has a cached run for every seed. Otherwise, it would also differ from the set by chance.</summary>
     internal ScenarioRuns WithControl(Func<PlannedRun, RunRecord?> find)
     {
         List<(PlannedRun Run, RunRecord Record)> found = [];
@@ -121,7 +122,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         return this with { Control = this with { Completed = runs, Divergence = divergence, Failures = [] } };
     }
 
-    /// <summary>Whether a scenario's reports need per-view data.</summary>
+    /// <summary>Whether a scenario's reports need per-view data. Those of maps, grids and upgrade studies do not.</summary>
     internal static bool ShowsViews(Scenario scenario) => scenario is { Map: null, Grid: null, Arms.Count: 0 };
 
     /// <summary>Restricts a study to some seeds and recomputes its divergence result.</summary>
@@ -229,6 +230,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     /// <summary>The <see cref="Comparable"/> runs with the violations, as expectations and limits judge them.</summary>
     internal VariantRuns Paired => AsRuns(Comparable);
 
+    /// <summary>Combines some measurements with this variant's condition and violations.</summary>
     internal VariantRuns AsRuns(Measurement[] measured) => new(Condition, measured)
     {
         Violations = [.. Failures.Where(result => result.Failure!.IsResult).Select(result => result.Run.Key)],

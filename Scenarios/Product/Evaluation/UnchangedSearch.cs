@@ -5,8 +5,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Finds the inputs that changed nothing: the sets, sweep levels, conditions and model variants whose runs
-/// equal those of their baseline in every seed.</summary>
+/// <summary>Finds the inputs that changed nothing: the sets, sweep levels, conditions and model variants whose runs equal those of their baseline in every seed. A variant may combine several parts, such as a condition and another assumption, and each part is tested on its own.</summary>
 internal sealed class UnchangedSearch
 {
     private readonly Scenario scenario;
@@ -17,6 +16,7 @@ internal sealed class UnchangedSearch
     /// <summary>Each variant's runs by set, the base case first.</summary>
     private readonly (IReadOnlyList<VariantPart> Parts, Dictionary<string, SameRuns> Sets)[] variantRuns;
 
+    /// <summary>Each set's value of every factor that the scenario varies.</summary>
     private readonly Dictionary<string, FactorLevel[]> levels;
 
     private UnchangedSearch(ScenarioRuns baseCase)
@@ -29,10 +29,10 @@ internal sealed class UnchangedSearch
                 .Select(variant => (variant.Scenario.Origin.Parts,
                     SameRuns.FindAll(variant.Completed).ToDictionary(set => set.Set))),
         ];
-        levels = (scenario.ReportedArms.Count > 0
+        IEnumerable<(string Set, FactorLevel[] Levels)> levelsBySet = scenario.ReportedArms.Count > 0
             ? scenario.ReportedArms.Select(arm => (arm.Set, arm.Factors.ToArray()))
-            : RunRows.LevelsIn(scenario)).DistinctBy(set => set.Item1)
-            .ToDictionary();
+            : RunRows.LevelsIn(scenario);
+        levels = levelsBySet.DistinctBy(entry => entry.Set).ToDictionary();
     }
 
     public static UnchangedRuns Detect(ScenarioRuns baseCase)
@@ -75,19 +75,25 @@ internal sealed class UnchangedSearch
            select (variant.Sets[set], variant.Sets[reference]),
     ];
 
-    /// <summary>A set's baseline is the first set, or in a sweep also an earlier one that differs in one factor.
-    /// </summary>
+    /// <summary>The sets whose runs equal those of the first set or, in a sweep, those of an earlier set that differs in at most one factor.</summary>
     private IEnumerable<UnchangedInput> FindUnchangedSets()
     {
-        ILookup<string, string> alike = sets.ToLookup(set => variantRuns[0].Sets[set].Digests);
-        return sets.Select(set => alike[variantRuns[0].Sets[set].Digests].TakeWhile(other => other != set)
-            .Where(other => other == sets[0] || (levels[set].Length > 0 && DifferingLevels(set, other).Length <= 1))
-            .Select(other => DescribeIfUnchanged(VariedKind.Set, set, other, PairRuns(set, other)))
-            .FirstOrDefault(found => found is not null)).OfType<UnchangedInput>();
+        Dictionary<string, SameRuns> baseCase = variantRuns[0].Sets;
+        ILookup<string, string> alike = sets.ToLookup(set => baseCase[set].Digests);
+        foreach (string set in sets)
+        {
+            UnchangedInput? unchanged = alike[baseCase[set].Digests].TakeWhile(other => other != set)
+                .Where(other => IsBaselineOf(set, other))
+                .Select(other => DescribeIfUnchanged(VariedKind.Set, set, other, PairRuns(set, other)))
+                .FirstOrDefault(found => found is not null);
+            if (unchanged is not null) yield return unchanged;
+        }
+
+        bool IsBaselineOf(string set, string other) =>
+            other == sets[0] || (levels[set].Length > 0 && DifferingLevels(set, other).Length <= 1);
     }
 
-    /// <summary>Single cells often coincide, as at a level of zero. So a level counts only if all its cells equal
-    /// those of the factor's first level.</summary>
+    /// <summary>The levels of a map or grid that changed nothing. Single cells often coincide, as at a level of zero, so a level counts only if all its cells equal those of the factor's first level.</summary>
     private IEnumerable<UnchangedInput> FindUnchangedLevels() =>
         from factor in levels[sets[0]].Index()
         let first = sets.Where(set => levels[set][factor.Index] == factor.Item).ToArray()
@@ -116,8 +122,8 @@ internal sealed class UnchangedSearch
         ];
         // A variant that every set overrides has a finding of its own.
         if (pairs.All(pair => pair.Own.EscapesVariant)) return null;
-        return DescribeIfUnchanged(IsWritten(part) ? VariedKind.Variant : VariedKind.BuiltInVariant, part.Text, null,
-            pairs);
+        VariedKind kind = IsWritten(part) ? VariedKind.Variant : VariedKind.BuiltInVariant;
+        return DescribeIfUnchanged(kind, part.Text, reference: null, pairs);
     }
 
     private bool IsWritten(VariantPart part) =>

@@ -7,8 +7,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Finds what a scenario's runs ended too early to observe: the return of offline nodes, and the effect of
-/// late actions. None of these problems affects the exit code.</summary>
+/// <summary>Finds what a scenario's runs ended too early to observe: the return of offline nodes, and the effect of late actions. None of these problems affects the exit code. A node's <c>Absence</c> lasts from <c>Since</c>, when it stopped, until <c>Start</c>, when it is due to start again.</summary>
 /// <param name="divergence">The divergence result that covers the runs; null for none.</param>
 internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResult? divergence)
 {
@@ -55,10 +54,9 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
     {
         (RunSpec spec, SimTime end) = (completed.Run.Spec, new SimTime(completed.Record.EndedAtNanoseconds));
         if (spec.Upgrade is not null) return UnobservedNode.FindAll(completed.Record.Measurement, spec, end, Window);
-        return UnobservedNode.FindAll(completed.Record.Measurement, spec, end, null).Where(IsNotable);
+        return UnobservedNode.FindAll(completed.Record.Measurement, spec, end, window: null).Where(IsNotable);
 
-        // A fault that ends with the run is meant to last. Random outages go on however long a run is, so they matter
-        // only if most of their ends are missed.
+        // A fault that ends with the run is meant to be permanent. Random outages occur however long a run is, so they matter only if they typically last over half of it.
         bool IsNotable(UnobservedNode node) => node.Absence.Cause is StopCause.Fault
             ? node.Absence.Start != end
             : TimeOffline(spec, node, MedianDraw).Times(2) > end - SimTime.Zero;
@@ -92,16 +90,17 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
         return role is Role.Execution && spec.Pipeline is not null ? launch + spec.LongestLoad(draw, reload) : launch;
     }
 
+    /// <summary>Reports each run's first late action. Runs with the same one share a problem.</summary>
     private IEnumerable<ResultProblem> FindLateActions(CompletedRun[] runs) =>
-        from alike in runs.SelectMany(run => UnsealedActions(run.Run, run.Record)
-                .Concat(UncountedFaults(run.Run, run.Record)).Take(1).Select(sentence => (run.Run.Key, sentence)))
-            .GroupBy(entry => entry.sentence, entry => entry.Key)
-        select new ResultProblem(ProblemKind.ActionTooLate, alike.Count(), runs.Length)
+        from run in runs
+        from late in UnsealedActions(run.Run, run.Record).Concat(UncountedFaults(run.Run, run.Record)).Take(1)
+        group run.Run.Key by late into keys
+        select new ResultProblem(ProblemKind.ActionTooLate, keys.Count(), runs.Length)
         {
-            Example = alike.First(),
-            Affected = [.. alike],
-            Detail = alike.Key.Text,
-            NeededSeconds = alike.Key.Needed,
+            Example = keys.First(),
+            Affected = [.. keys],
+            Detail = keys.Key.Text,
+            NeededSeconds = keys.Key.Needed,
         };
 
     /// <summary>A governance transaction that was still unsealed at the end, with the run length that it needs.
@@ -134,7 +133,7 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
     private SimDuration ToWrittenDuration(SimTime at) =>
         Minute.Times((ToRealTime(at - SimTime.Zero).Nanoseconds + Minute.Nanoseconds - 1) / Minute.Nanoseconds);
 
-    /// <summary>A study's file gives its duration and window in real time.</summary>
+    /// <summary>Undoes a study's time compression, as its file gives the duration and window in real time.</summary>
     private SimDuration ToRealTime(SimDuration simulated) =>
         simulated.Times(scenarioRuns.IsStudy ? Scenario.Compression?.Factor ?? 1 : 1);
 

@@ -14,6 +14,7 @@ internal static class VariantEvaluation
     public static ScenarioOutcome Sensitivity(ScenarioRuns runs, ModelVariants varied)
     {
         SensitivityStudy study = varied.StudyOf(runs);
+        // Only the assumptions listed under 'assumed' affect the exit code, and not an upgrade study's own inputs.
         IReadOnlyList<VariedAnswer> listed = varied.Listed(study).Answers;
         ScenarioOutcome baseCase = EvaluateBaseCase(runs, listed);
         IEnumerable<VariantComparison> variants = runs.Robustness.Variants.Skip(1);
@@ -58,23 +59,10 @@ internal static class VariantEvaluation
             NotVaried = varied.NotVaried,
             Unfit = varied.Unfit,
         };
-        ResultProblem[] reversals =
-        [
-            // Report reversed verdicts only if no parameter set is robust. A scenario with a single set has no verdict
-            // to reverse.
-            .. from set in robustness.Tested
-               where robustness.Unbeaten.Count == 0 && result.Decision is not null
-               // A variant in which all sets halt does not reverse the verdict; the scenario decides whether halts fail
-               // the command.
-               where !robustness.Tested.Any(other => robustness.LossesOf(other).All(lost =>
-                   lost.Case.Losses.Count(loss => loss.Place is SetPlace.Halts) == result.Sets.Count))
-               select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
-               {
-                   Set = set,
-                   Status = ResultStatus.CheckFailed,
-                   Detail = RobustnessText.Losses(robustness, set),
-               },
-        ];
+        // A verdict is reversed only if no set is robust. A scenario with a single set has no verdict to reverse.
+        bool isReversed = robustness.Unbeaten.Count == 0 && result.Decision is not null
+            && !robustness.Tested.Any(LosesOnlyWhereAllHalt);
+        ResultProblem[] reversals = isReversed ? [.. robustness.Tested.Select(CreateReversal)] : [];
         return baseCase with
         {
             Result = result with { Robustness = robustness, Problems = [.. result.Problems, .. reversals] },
@@ -82,6 +70,17 @@ internal static class VariantEvaluation
             Robustness = study,
             Costs = runs.CostsOf([MetricCatalogue.Named(runs.Scenario.Criteria.Deciding.Decides[0]), study.Metric]),
             FailureMessages = [.. reversals.Select(problem => $"{result.Scenario}: {problem.Set} {problem.Detail}")],
+        };
+
+        // A variant in which all sets halt reverses nothing. The scenario decides whether halts fail the command.
+        bool LosesOnlyWhereAllHalt(string set) => robustness.LossesOf(set).All(lost =>
+            lost.Case.Losses.Count(loss => loss.Place is SetPlace.Halts) == result.Sets.Count);
+
+        ResultProblem CreateReversal(string set) => new(ProblemKind.VerdictReversed, Runs: 0, OfRuns: 0)
+        {
+            Set = set,
+            Status = ResultStatus.CheckFailed,
+            Detail = RobustnessText.Losses(robustness, set),
         };
     }
 
@@ -98,6 +97,7 @@ internal static class VariantEvaluation
             Comparison = comparison,
             Result = Evaluator.Tolerating(outcome.Result, ProblemKind.ExpectationMissed) with
             {
+                // Without a primary metric, the default one decides.
                 HasDefaultMetric = comparison.Decisive == 0,
                 Challenges = [],
                 Runs = runs.Variants.Append(runs).Sum(variant => variant.Completed.Count),

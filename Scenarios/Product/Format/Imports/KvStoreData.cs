@@ -44,26 +44,31 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
 
     private long ReadMapLength() => Take(1)[0] switch
     {
-        >= 0x80 and <= 0x8f and var code => code & 0x0f,
-        0xde => Length(2),
-        0xdf => Length(4),
+        >= 0x80 and <= 0x8f and var code => code & 0x0f, // fixmap
+        0xde => Length(bytes: 2), // map 16
+        0xdf => Length(bytes: 4), // map 32
         _ => throw new FormatException("it is not a map"),
     };
 
-    private string ReadKey() => Encoding.UTF8.GetString(Take(Take(1)[0] switch
+    private string ReadKey()
     {
-        >= 0xa0 and <= 0xbf and var code => code & 0x1f,
-        >= 0xd9 and <= 0xdb and var code => Length(1 << (code - 0xd9)),
-        _ => throw new FormatException("a key is not text"),
-    }));
+        byte code = Take(1)[0];
+        long length = code switch
+        {
+            >= 0xa0 and <= 0xbf => code & 0x1f, // fixstr
+            >= 0xd9 and <= 0xdb => Length(1 << (code - 0xd9)), // str 8 to 32
+            _ => throw new FormatException("a key is not text"),
+        };
+        return Encoding.UTF8.GetString(Take(length));
+    }
 
     /// <summary>Consumes a value; null unless it is a non-negative integer.</summary>
     private ulong? ReadValue()
     {
         byte code = Take(1)[0];
-        if (code <= 0x7f) return code;
-        if (code is >= 0xcc and <= 0xcf) return Unsigned(1 << (code - 0xcc));
-        if (code is >= 0xd0 and <= 0xd3)
+        if (code <= 0x7f) return code; // positive fixint
+        if (code is >= 0xcc and <= 0xcf) return Unsigned(1 << (code - 0xcc)); // uint 8 to 64
+        if (code is >= 0xd0 and <= 0xd3) // int 8 to 64
         {
             bool isNegative = rest is [>= 0x80, ..];
             ulong number = Unsigned(1 << (code - 0xd0));
@@ -81,7 +86,7 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
     {
         (long bytes, long values) = code switch
         {
-            <= 0x7f or >= 0xe0 or Nil or 0xc2 or 0xc3 => (0L, 0L),
+            <= 0x7f or >= 0xe0 or Nil or 0xc2 or 0xc3 => (0L, 0L), // fixint, nil, false and true
             <= 0x8f => (0, 2 * (code & 0x0f)), // fixmap
             <= 0x9f => (0, code & 0x0f), // fixarray
             <= 0xbf => (code & 0x1f, 0), // fixstr

@@ -5,7 +5,7 @@ using static FlowSim.Scenarios.Format.ReplayLogReader;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Finds the blocks that a release cannot execute, in the log of a replay.</summary>
+/// <summary>Finds the blocks that a release cannot execute, in the log of a replay: flow-go's <c>util verify-execution-result</c>, which executes sealed blocks again. <see cref="ReplayLogReader"/> passes it each line.</summary>
 /// <remarks>flow-go logs such a failure like a mismatch; only the error differs (module/chunks/chunkVerifier.go). An
 /// execution node exits on it (engine/execution/ingestion/core.go), so no share of changed chunks describes it.
 /// </remarks>
@@ -25,16 +25,25 @@ internal sealed partial class ReplayCrashes(string name)
     private (int Line, string Error, long[] Blocks)? firstWithoutBlock;
 
     /// <summary>Why the release must not be simulated; null if it never crashed.</summary>
-    public ScenarioException? Refusal => (firstFailure, firstWithoutBlock) switch
+    public ScenarioException? Refusal
     {
-        (var (line, error), _) => Error(line, $"the release fails to execute {Named([.. failed], "and")} ({error})",
-            "A register that the chunk data lacks can cause this too, so execute the block with the full state. If "
-                + "that works, replay the other blocks with 'util verify-execution-result --from_to'"),
-        (_, var (line, error, blocks)) => Error(line,
-            $"the release crashed{(blocks.Length > 0 ? $" in {Named(blocks, "or")}" : "")} ({error})",
-            "If the machine or the data was at fault, replay again"),
-        _ => null,
-    };
+        get
+        {
+            if (firstFailure is { } failure)
+            {
+                return Error(failure.Line,
+                    $"the release fails to execute {Named([.. failed], "and")} ({failure.Error})",
+                    "A register that the chunk data lacks can cause this too, so execute the block with the full "
+                        + "state. If that works, replay the other blocks with "
+                        + "'util verify-execution-result --from_to'");
+            }
+
+            if (firstWithoutBlock is not { } crash) return null;
+            string place = crash.Blocks.Length > 0 ? $" in {Named(crash.Blocks, "or")}" : "";
+            return Error(crash.Line, $"the release crashed{place} ({crash.Error})",
+                "If the machine or the data was at fault, replay again");
+        }
+    }
 
     /// <summary>The errors of the chunk verifier that are no chunk faults. With --stop_on_mismatch, they follow the
     /// chunk's description.</summary>
@@ -49,7 +58,6 @@ internal sealed partial class ReplayCrashes(string name)
     [GeneratedRegex("(?:panic: |fatal error(?:: | when handling)|SIG(?:SEGV|ABRT|BUS|FPE|ILL): ).{0,160}")]
     private static partial Regex FatalError { get; }
 
-    /// <summary>Reads a line.</summary>
     /// <param name="message">The line up to its field <c>error</c>.</param>
     /// <param name="error">The rest, which may quote a transaction's own text.</param>
     public void Take(ReadOnlySpan<char> message, ReadOnlySpan<char> error, int line)
@@ -83,6 +91,7 @@ internal sealed partial class ReplayCrashes(string name)
         }
     }
 
+    /// <summary>Lists heights, as in "block 7", "blocks 7 and 9" or "block 7 or 9".</summary>
     private static string Named(long[] blocks, string conjunction)
     {
         string[] names = [.. blocks.Take(MaxNamed).Select(height => Invariant($"{height}"))];

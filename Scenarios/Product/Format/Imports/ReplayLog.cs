@@ -31,21 +31,28 @@ internal sealed record ChangedChunks(long Changed, long Total, long Low, long Hi
         (long changed, long total) = (entries.Sum(block => (long)block.Changed),
             entries.Sum(block => (long)block.Total));
         if (changed == 0)
-            return new(0, total, 0, entries.Length < 3 ? All : ((3 * All) + entries.Length - 1) / entries.Length);
+        {
+            long ruleOfThree = entries.Length < 3 ? All : ((3 * All) + entries.Length - 1) / entries.Length;
+            return new(Changed: 0, total, Low: 0, High: ruleOfThree);
+        }
+
         (int Changed, int Total)[] batches = [.. entries.Chunk((entries.Length + Batches - 1) / Batches)
             .Select(batch => (batch.Sum(block => block.Changed), batch.Sum(block => block.Total)))];
-        Estimate rate =
-            ClusteredRate.Compute(SumOfSquares(batches) > Overdispersion * SumOfSquares(entries) ? batches : entries)!;
+        bool hasBursts = SumOfSquares(batches) > Overdispersion * SumOfSquares(entries);
+        Estimate rate = ClusteredRate.Compute(hasBursts ? batches : entries)!;
         return new(changed, total, (long)(rate.Low * All), (long)Math.Ceiling(rate.High * All));
 
         double SumOfSquares((int Changed, int Total)[] units) =>
             units.Select(unit => unit.Changed - ((double)unit.Total * changed / total)).Sum(off => off * off);
     }
 
-    public string Text(string kind) => Invariant($"{Changed:N0} of {Total:N0} {kind} chunks ") + (Total == 0
-        ? "(none was replayed, so all may change)"
-        : Changed == 0 ? $"(at most {Percent(High)}; 95 % bound for independent blocks)"
-        : $"({Percent(Share)}; 95 % CI: {Percent(Low)} to {Percent(High)})");
+    public string Text(string kind)
+    {
+        string counts = Invariant($"{Changed:N0} of {Total:N0} {kind} chunks");
+        if (Total == 0) return $"{counts} (none was replayed, so all may change)";
+        if (Changed == 0) return $"{counts} (at most {Percent(High)}; 95 % bound for independent blocks)";
+        return $"{counts} ({Percent(Share)}; 95 % CI: {Percent(Low)} to {Percent(High)})";
+    }
 
     private static string Percent(long share) => share is >= All / 100 and <= All / 100 * 99
         ? Invariant($"{share / 10_000m:0.#} %")
@@ -53,9 +60,11 @@ internal sealed record ChangedChunks(long Changed, long Total, long Low, long Hi
 }
 
 /// <summary>What a release changed when flow-go's <c>util verify-execution-result</c> replayed sealed blocks.</summary>
+/// <param name="System">The system chunks, of which each block has one, its last.</param>
+/// <param name="User">The chunks with users' transactions.</param>
 internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
 {
-    /// <summary>Begins the line that stands for a log in workers, stored plans and bundles.</summary>
+    /// <summary>Begins the <see cref="Digest"/>, which replaces the log in workers, stored plans and bundles.</summary>
     public const string Mark = "flowsim-replay/1 ";
 
     public static readonly Field<string> Key = new("replay-log", Applies.Always, Scalars.Text,
@@ -80,10 +89,8 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
         return ReplayLogReader.Read(digest, path.Text);
     }
 
-    /// <summary>
-    /// Writes each log's values beside its key in a file or scenario, so that they override and vary like typed ones.
-    /// </summary>
-    public static YamlNode Applied(YamlNode node, SourceFiles files) => Applied(node, "", files);
+    /// <summary>Finds each <c>replay-log</c> in a file or scenario, and writes the values that it measures beside it, so that they override and vary like typed ones.</summary>
+    public static YamlNode Applied(YamlNode node, SourceFiles files) => Applied(node, parentKey: "", files);
 
     public string Text(string name) =>
         $"Measured in {name}: the release changed {System.Text("system")} and {User.Text("user")}.";
@@ -103,8 +110,9 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
         }
 
         if (node is not YamlMapping keys) return node;
-        if (parentKey is "sets" or "conditions" or "instead" && keys.Entries.Any(entry =>
-            entry.Key.Text.EndsWith(Key.Key, StringComparison.Ordinal)
+        // A set or variant may abbreviate the path to the log, so its keys are first put in their nested form.
+        bool isOverride = parentKey is "sets" or "conditions" or "instead";
+        if (isOverride && keys.Entries.Any(entry => entry.Key.Text.EndsWith(Key.Key, StringComparison.Ordinal)
             || entry.Key.Text.EndsWith("change", StringComparison.Ordinal)))
             node = keys = parentKey is "sets" ? OverrideLayer.OfSet(keys) : OverrideLayer.OfVariant(keys);
         if (parentKey is "change" && keys.Find(Key.Key) is YamlScalar { SaysNothing: false } path)

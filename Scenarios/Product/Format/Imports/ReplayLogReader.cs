@@ -3,7 +3,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Counts the chunks in the output of flow-go's <c>util verify-execution-result</c>.</summary>
+/// <summary>Counts the chunks whose results a release changed, in the output of flow-go's <c>util verify-execution-result</c>, which replays sealed blocks. Each block has some user chunks, and then one system chunk.</summary>
 /// <remarks>The messages are in engine/verification/verifier/verifiers.go. Workers interleave their blocks, and each
 /// logs a block's chunks in order. A matching system chunk is recognized only by being the last of its block.</remarks>
 internal sealed class ReplayLogReader
@@ -60,7 +60,8 @@ internal sealed class ReplayLogReader
         int at = text.IndexOf(label, StringComparison.Ordinal);
         if (at < 0) return null;
         text = text[(at + label.Length)..];
-        int digits = text.IndexOfAnyExceptInRange('0', '9') is >= 0 and var other ? other : text.Length;
+        int digits = text.IndexOfAnyExceptInRange('0', '9');
+        if (digits < 0) digits = text.Length;
         return text[digits..].StartsWith(end, StringComparison.Ordinal)
             && long.TryParse(text[..digits], CultureInfo.InvariantCulture, out long number) ? number : null;
     }
@@ -174,6 +175,7 @@ internal sealed class ReplayLogReader
         if (block.IsDone || index < block.NextIndex)
             throw Error(Invariant($"block {height} is verified a second time; keep one replay of each block"));
         if (index > block.NextIndex) throw MissingChunkError(height);
+        // Another chunk follows the matching one, so that was a user chunk.
         if (block.LastChunkMatched) block.UserChunks++;
         (block.NextIndex, block.LastChunkMatched) = (index + 1, !isChanged);
         if (!isChanged) return;
@@ -191,27 +193,35 @@ internal sealed class ReplayLogReader
         block.IsDone = true;
     }
 
+    /// <summary>Checks a summary, such as "matching chunks: 98/100.", against the mismatches listed above it.</summary>
     private void CheckSummary(ReadOnlySpan<char> message)
     {
         message = message[message.IndexOf("matching chunks: ", StringComparison.Ordinal)..];
-        if (After(message, "/", ".") - After(message, ": ") is { } counted && counted > mismatches)
+        long? matching = After(message, ": "), total = After(message, "/", end: ".");
+        if (total - matching is { } counted && counted > mismatches)
             throw Error(Invariant($"the summary counts {counted} mismatched chunks, but only {mismatches} are listed ")
                 + $"above it; {WholeLog}");
         mismatches = 0;
     }
 
+    /// <summary>Parses a digest: four counts of the system chunks, then four of the user chunks.</summary>
     private ReplayLog ParseDigest(string text)
     {
         long[] numbers = [.. text.TrimEnd().Split(' ').Skip(1).Select(word =>
             int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : -1L)];
-        return text.StartsWith(ReplayLog.Mark, StringComparison.Ordinal) && numbers.Length == 8 && numbers[1] > 0
-            && Counts(0) is { } system && Counts(4) is { } user && digested is null
-            ? new ReplayLog(system, user)
-            : throw Error("these counts are damaged or from a newer FlowSim; give the replay's own log");
+        bool isExpected =
+            text.StartsWith(ReplayLog.Mark, StringComparison.Ordinal) && numbers.Length == 8 && digested is null;
+        if (isExpected && Counts(from: 0) is { Total: > 0 } system && Counts(from: 4) is { } user)
+            return new ReplayLog(system, user);
+        throw Error("these counts are damaged or from a newer FlowSim; give the replay's own log");
 
-        ChangedChunks? Counts(int from) => numbers.AsSpan(from, 4)
-            is [>= 0 and var changed, var total, >= 0 and var low, > 0 and <= StudyFormat.Everything and var high]
-            && changed <= total && low <= high ? new ChangedChunks(changed, total, low, high) : null;
+        ChangedChunks? Counts(int from)
+        {
+            ChangedChunks chunks = new(numbers[from], numbers[from + 1], numbers[from + 2], numbers[from + 3]);
+            bool isValid = chunks is { Changed: >= 0, Low: >= 0, High: > 0 and <= StudyFormat.Everything }
+                && chunks.Changed <= chunks.Total && chunks.Low <= chunks.High;
+            return isValid ? chunks : null;
+        }
     }
 
     private ScenarioException MissingChunkError(long height) =>
@@ -226,12 +236,12 @@ internal sealed class ReplayLogReader
 
         public int UserChunks { get; set; }
 
-        /// <summary>How many user chunks changed.</summary>
         public int ChangedUserChunks { get; set; }
 
         /// <summary>Whether the latest chunk matched. Its kind is known only from the block's next line.</summary>
         public bool LastChunkMatched { get; set; }
 
+        /// <summary>Whether the system chunk's result changed; null until that is known.</summary>
         public bool? IsSystemChanged { get; set; }
 
         public bool IsDone { get; set; }

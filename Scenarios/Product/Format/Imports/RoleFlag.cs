@@ -3,10 +3,11 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A flow-go flag that stands for a key outside the consensus timing parameters.</summary>
+/// <summary>A flow-go flag that corresponds to a scenario key other than the consensus timing parameters. For example, <c>--script-execution-mode</c> sets <c>pipeline.switches.script-execution</c>.</summary>
 /// <remarks>Sources: cmd/consensus/main.go, cmd/collection/main.go, cmd/verification_builder.go,
 /// cmd/execution_config.go, cmd/access/node_builder and cmd/scaffold.go.</remarks>
-/// <param name="Section">The keys above <paramref name="Field"/> in a set.</param>
+/// <param name="Section">The path of the key's section within a set, such as <c>pipeline</c>, <c>switches</c>.</param>
+/// <param name="Field">The key.</param>
 internal sealed record RoleFlag(string Name, string[] Section, Field Field)
 {
     private const string Emergency = "emergency-sealing-active";
@@ -84,13 +85,21 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
         _ => [Role.Consensus],
     };
 
-    /// <summary>The flag as a set simulates it; null at its default.</summary>
+    /// <summary>The flag with the value that a set simulates, as in <c>--chunk-alpha=5</c>; null if that is the default.</summary>
     public string? ChangedIn(Scenario scenario, ParameterSet set)
     {
-        string? value = Name is Emergency ? scenario.Pipeline?.Spec.Sealing.EmergencySealing is true ? "true" : null
-            : ValueIn(RoleSettings.Switches.Concat(PipelineSwitches.OfOthers), scenario.Pipeline?.Spec)
-            ?? ValueIn(ProtocolFormat.Protocol, scenario.Protocol?.Spec)
-            ?? ValueIn(RoleSettings.SyncSettings, set.Parameters.Sync);
+        string? value;
+        if (Name is Emergency)
+        {
+            value = scenario.Pipeline?.Spec.Sealing.EmergencySealing is true ? "true" : null;
+        }
+        else
+        {
+            value = ValueIn(RoleSettings.Switches.Concat(PipelineSwitches.OfOthers), scenario.Pipeline?.Spec)
+                ?? ValueIn(ProtocolFormat.Protocol, scenario.Protocol?.Spec)
+                ?? ValueIn(RoleSettings.SyncSettings, set.Parameters.Sync);
+        }
+
         return value is null || Scalars.Short(value) == Field.Default ? null : AsFlag(value);
 
         string? ValueIn<T>(IEnumerable<Setting<T>> settings, T? spec) =>
@@ -98,10 +107,12 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
     }
 
     /// <summary>The flag as a scenario's profile sets it; null if it does not.</summary>
-    public string? InProfileOf(Scenario scenario) => Section.Append(Field.Key)
-        .Aggregate((YamlNode?)scenario.OfProfile, (node, key) => (node as YamlMapping)?.Find(key)) is YamlScalar value
-        ? AsFlag(value.Text)
-        : null;
+    public string? InProfileOf(Scenario scenario)
+    {
+        YamlNode? node = scenario.OfProfile;
+        foreach (string key in Section.Append(Field.Key)) node = (node as YamlMapping)?.Find(key);
+        return node is YamlScalar value ? AsFlag(value.Text) : null;
+    }
 
     private string AsFlag(string value) => $"--{Name}={Words.FirstOrDefault(word => ToKeyValue(word) == value, value)}";
 

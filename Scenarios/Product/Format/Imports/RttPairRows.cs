@@ -3,11 +3,10 @@ using static FlowSim.Scenarios.Format.RttTable;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Recognizes a table of region pairs by its rows, each with two names and a number, whatever its headings.
-/// </summary>
+/// <summary>Recognizes a table of round-trip times with one pair of regions per row, such as <c>frankfurt,tokyo,230</c>, by its rows alone, whatever its headings. <see cref="RttPairs.ByHeadings"/> reads those whose headings say "from" and "to".</summary>
 /// <param name="rows">The rows of a whole file.</param>
-/// <param name="first">The column of the first name.</param>
-/// <param name="second">The column of the second name.</param>
+/// <param name="first">The column of the first region's name.</param>
+/// <param name="second">The column of the second region's name.</param>
 internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows, int first, int second)
 {
     /// <summary>The file's one table of pairs; null if it has a matrix, or headings that name both ends.</summary>
@@ -17,7 +16,7 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
         (int, int)?[] layouts = [.. rows.Where(row => row.Any(IsNumber) && !IsNumbering(row)).Select(NameColumns)];
         if (layouts.Length == 0) return null;
         IGrouping<(int, int)?, (int, int)?> common = layouts.GroupBy(layout => layout).MaxBy(alike => alike.Count())!;
-        // A matrix can have a few such rows too: a title, or a row with a word on the diagonal.
+        // Most rows must have their names in the same two columns. A matrix can have a few such rows too: a title, or a row with a word on the diagonal.
         if (common.Key is not var (first, second) || 2 * common.Count() <= layouts.Length) return null;
         return new RttPairRows(rows, first, second).Table();
     }
@@ -28,7 +27,7 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
         int header = FindHeader();
         int[] numeric = NumericColumns(header);
         if (numeric.Length == 0 || rows.Skip(header + 1).Any(HasNumberForName)) return null;
-        if (header < 0) return new(header, first, second, numeric is [var only] ? only : throw Ambiguous(0));
+        if (header < 0) return new(header, first, second, numeric is [var only] ? only : throw Ambiguous(row: 0));
 
         IReadOnlyList<YamlScalar> names = rows[header];
         // Data frames number their rows under an empty heading. A cell beyond the header is reported with its row.
@@ -71,15 +70,19 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
             IReadOnlyList<YamlScalar> cells = rows[row];
             followsPair |= IsPair(cells);
             if (!IsPair(rows[row + 1]) || !MayBeHeader(cells)) continue;
-            // A row such as 'lisbon,osaka,timeout' is a mistake, and must not hide the rows above it.
+            // A row such as 'lisbon,osaka,timeout' among the pairs is a mistake. Taking it for the header would hide the rows above it.
             if (!followsPair || !places.Contains(KeyOf(cells[first]))) return row;
         }
 
         return -1;
     }
 
-    private bool MayBeHeader(IReadOnlyList<YamlScalar> row) => row.Count > second && (IsNumbering(row)
-        || (!row.Any(IsNumber) && row.Where((_, column) => column != first && column != second).Any(IsName)));
+    private bool MayBeHeader(IReadOnlyList<YamlScalar> row)
+    {
+        if (row.Count <= second) return false;
+        if (IsNumbering(row)) return true;
+        return !row.Any(IsNumber) && row.Where((_, column) => column != first && column != second).Any(IsName);
+    }
 
     private int[] NumericColumns(int header) =>
         [.. rows.Skip(header + 1).Where(IsPair)

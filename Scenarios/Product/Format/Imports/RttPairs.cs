@@ -23,8 +23,7 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
     private static readonly Regex Destination =
         new($"^(to|dest|destination|dst|target|receiving|receiver|regionto){PlaceSuffix}", AnyCase);
 
-    /// <summary>Header patterns for the typical RTT column, in order of preference. A "time" may be that of the
-    /// measurement.</summary>
+    /// <summary>Patterns for the heading of the column with the typical RTT, in order of preference: a median, a mean, any duration that is no spread or count, and last a "time", which may also be when it was measured.</summary>
     private static readonly Regex[] Typical =
     [
         new("median|p_?50|50th", AnyCase), new("avg|average|mean", AnyCase),
@@ -62,10 +61,12 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
         int[] others = [.. WithoutOtherQuantities(Enumerable.Range(0, names.Count).Except([from, to]), names)];
         if (others.Length == 0) throw names[^1].At.Error("the header has no column of times, such as 'ms'");
         int[] withDigits = others.Any(HasDigits) ? Array.FindAll(others, HasDigits) : others;
-        int? time = NamedRtt(others.Where(IsNumeric), names) ?? BestOf(withDigits, names, [.. Typical, Doubtful]);
-        return new(header, from, to, time ?? MayBeTimes(withDigits, names).DefaultIfEmpty(withDigits[0]).First());
+        int time = NamedRtt(others.Where(IsNumeric), names)
+            ?? BestOf(withDigits, names, [.. Typical, Doubtful])
+            ?? MayBeTimes(withDigits, names).FirstOrDefault(withDigits[0]);
+        return new(header, from, to, time);
 
-        bool IsNumeric(int column) => Cells(column).Select(RttTable.IsNumber).Distinct().ToArray() is [true];
+        bool IsNumeric(int column) => Cells(column).Any() && Cells(column).All(RttTable.IsNumber);
 
         bool HasDigits(int column) => Cells(column).Any(cell => cell.Text.Any(char.IsDigit));
 

@@ -8,9 +8,7 @@ namespace FlowSim.Scenarios.Format;
 /// Parses round-trip times as cloud tools, scripts and spreadsheets export them: a matrix with any corner cell, or one
 /// region pair per row.
 /// </summary>
-/// <remarks>A file may contain several matrices or groups of one's columns, with titles, notes, and differently ordered
-/// rows and columns. All forms are reduced to pairs and merged into one matrix. Pairs may be missing: planning checks
-/// those that have nodes.</remarks>
+/// <remarks>A file may contain several matrices, or one wide matrix cut into groups of columns, with titles, notes, and differently ordered rows and columns. All forms are reduced to pairs and merged into one matrix. Pairs may be missing: planning checks those that have nodes. <see cref="RttPairs"/> and <see cref="RttPairRows"/> find the columns of a table of pairs.</remarks>
 internal sealed class RttTable
 {
     private const int MaxRegions = 1_000;
@@ -28,6 +26,7 @@ internal sealed class RttTable
     private static readonly Regex NoValue = new(@"^([-–—x*?\\/.]*|#?n/?a|nan|null|none|self|same|local)\z", AnyCase);
     private static readonly Regex NumberWithUnit = new(@"^([-+0-9.,'_ ]+(?:[eE][-+]?[0-9]+)?) *([a-zµμ]*)\z", AnyCase);
 
+    /// <summary>Finds a unit in a title or heading, as in "rtt_ms" or "latency (s)".</summary>
     private static readonly Regex Unit = new(
         @"[(\[_](?<unit>ms|s|µs|μs)[)\]]?\z"
         + @"|(?<![a-z])(?<unit>ms\z|milliseconds?|millis|seconds|microseconds)(?![a-z])"
@@ -69,6 +68,7 @@ internal sealed class RttTable
     private HashSet<string> Destinations =>
         field ??= [.. sheet.Rows.Where(row => !HasTimes(row)).SelectMany(row => row.Skip(1)).Select(KeyOf)];
 
+    /// <summary>Reads all tables of the file, and returns their one-way delays. A missing direction takes the time of the opposite one.</summary>
     public RttMatrix Matrix()
     {
         ReadTables();
@@ -124,8 +124,12 @@ internal sealed class RttTable
             return;
         }
 
-        for (int row = 0; row < sheet.Rows.Count;)
-            row = RttPairs.ByHeadings(sheet.Rows, row) is { } pairs ? ReadPairs(pairs) : TryReadMatrix(row) ?? row + 1;
+        int row = 0;
+        while (row < sheet.Rows.Count)
+        {
+            if (RttPairs.ByHeadings(sheet.Rows, row) is { } pairs) row = ReadPairs(pairs);
+            else row = TryReadMatrix(row) ?? row + 1;
+        }
     }
 
     /// <summary>Reads one table of region pairs and returns the next unread row.</summary>
@@ -133,7 +137,8 @@ internal sealed class RttTable
     {
         (int header, int from, int to, int timeColumn) = table;
         IReadOnlyList<YamlScalar>? names = header < 0 ? null : sheet.Rows[header];
-        long scale = names is not null && UnitIn(names[timeColumn].Text) is > 0 and var columnUnit ? columnUnit : unit;
+        long columnUnit = names is null ? 0 : UnitIn(names[timeColumn].Text);
+        long scale = columnUnit > 0 ? columnUnit : unit;
         if (names is not null) NoteChoice(names[timeColumn], sheet.Rows.ElementAtOrDefault(header + 1) ?? []);
         int row = header + 1;
         for (; row < sheet.Rows.Count; row++)
@@ -175,17 +180,20 @@ internal sealed class RttTable
         HashSet<string> columns = [.. names.Select(KeyOf)];
         for (int labelColumn = 0; labelColumn < names.Count; labelColumn++)
         {
-            if (sheet.Rows.Skip(header + 1).Take(3).Any(row => row.Count > labelColumn
-                && row[labelColumn].Text.Length > 0 && columns.Contains(KeyOf(row[labelColumn]))
-                && KeyOf(row[labelColumn]) != KeyOf(names[labelColumn])))
+            if (sheet.Rows.Skip(header + 1).Take(3).Any(row => IsLabelledWithHeading(row, labelColumn)))
                 return ReadMatrix(header, labelColumn, columns);
         }
 
         bool isGroup = names.Skip(1).Any(name => Sources.Contains(KeyOf(name)) && !Summary.IsMatch(name.Text))
             && sheet.Rows.ElementAtOrDefault(header + 1) is { } next && HasTimes(next) && !HasTimes(names);
-        return isGroup ? ReadMatrix(header, 0, columns) : null;
+        return isGroup ? ReadMatrix(header, labelColumn: 0, columns) : null;
+
+        bool IsLabelledWithHeading(IReadOnlyList<YamlScalar> row, int labelColumn) => row.Count > labelColumn
+            && row[labelColumn].Text.Length > 0 && columns.Contains(KeyOf(row[labelColumn]))
+            && KeyOf(row[labelColumn]) != KeyOf(names[labelColumn]);
     }
 
+    /// <summary>Whether a row is a label followed only by numbers or placeholders.</summary>
     private static bool HasTimes(IReadOnlyList<YamlScalar> row) =>
         row is [{ Text.Length: > 0 } label, _, ..] && !IsNumber(label)
         && row.Skip(1).All(cell => IsNumber(cell) || IsPlaceholder(cell));
@@ -241,7 +249,7 @@ internal sealed class RttTable
 
         return end;
 
-        // The last group may have a single column.
+        // Finds the header of a last group with a single column, which IsHeader misses.
         bool RepeatsCorner(IReadOnlyList<YamlScalar> row) => labelColumn == 0 && row is [var corner, var only]
             && KeyOf(corner) == KeyOf(names[0]) && Sources.Contains(KeyOf(only));
 

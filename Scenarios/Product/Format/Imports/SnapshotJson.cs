@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Format;
 /// <remarks>Every accessor throws <see cref="FormatException"/> if the value is not what it asks for.</remarks>
 internal readonly record struct SnapshotJson(JsonElement Value, string Path)
 {
-    /// <summary>A copy of the value with only the fields that have been looked up.</summary>
+    /// <summary>A copy of the value with only the fields that have been looked up so far. Each accessor adds to it, so that a stored plan can keep just the part of a snapshot that FlowSim reads.</summary>
     public JsonNode? Excerpt { get; private init; } = Value.ValueKind switch
     {
         JsonValueKind.Object => new JsonObject(),
@@ -62,8 +62,12 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
     /// </summary>
     public ulong Whole(ulong min, ulong max)
     {
-        string text = Value.ValueKind == JsonValueKind.String ? Text()
-            : Value.ValueKind == JsonValueKind.Number ? Value.GetRawText() : "";
+        string text = Value.ValueKind switch
+        {
+            JsonValueKind.String => Text(),
+            JsonValueKind.Number => Value.GetRawText(),
+            _ => "",
+        };
         return decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number)
             && decimal.IsInteger(number) && number >= min && number <= max
             ? (ulong)number

@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Reads protocol snapshots: the JSON of flow-go's <c>inmem.EncodableSnapshot</c>.</summary>
+/// <summary>Reads protocol snapshots, which describe a real network's epoch and nodes: the JSON of flow-go's <c>inmem.EncodableSnapshot</c>. Every number is read with its valid range.</summary>
 /// <remarks>
 /// Since 2024 the sealing segment has one protocol state entry for each state that its blocks commit to, and the newest
 /// block names the current one. Other copies of epoch data, such as service events and the previous epoch, are ignored.
@@ -128,19 +128,14 @@ internal static class SnapshotReader
         SnapshotEpoch epoch = EpochOf(setup);
         (ulong[] extensions, ulong? lastLength) = ExtensionsOf(epochs["CurrentEpoch"], epoch);
         bool isTriggered = (epochs.Find("InvalidEpochTransitionAttempted") ?? epochs["EpochFallbackTriggered"]).Flag();
-        SnapshotPhase phase = epochs.Find("NextEpochCommit") is not null ? SnapshotPhase.Committed
-            : isTriggered ? SnapshotPhase.Fallback
-            : epochs.Find("NextEpochSetup") is not null ? SnapshotPhase.Setup
-            : SnapshotPhase.Staking;
+        SnapshotPhase phase = PhaseOf(epochs, isTriggered);
         (ulong? threshold, ulong? extension) = ParametersOf(state, root.Find("Params"));
         ulong finalView = extensions.Length > 0 ? extensions[^1] : epoch.Timing.FinalView.Value;
         string? chain = (header.Find("ChainID") ?? root.Find("Params")?.Find("ChainID"))?.Text();
         return new ProtocolSnapshot(file, header["View"].Whole(epoch.Timing.FirstView.Value, finalView),
             SecondsOf(header["Timestamp"]), epoch, phase)
         {
-            // Restricted to safe characters, since the runbook prints the ID in a shell command.
-            ChainId = chain is { Length: > 0 and <= 64 }
-                && chain.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-') ? chain : null,
+            ChainId = IsShellSafe(chain) ? chain : null,
             Extensions = extensions,
             IsFallbackTriggered = isTriggered,
             Next = phase == SnapshotPhase.Committed && epochs.Find("NextEpochSetup") is { } next
@@ -153,6 +148,17 @@ internal static class SnapshotReader
         };
     }
 
+    private static SnapshotPhase PhaseOf(SnapshotJson epochs, bool isFallbackTriggered)
+    {
+        if (epochs.Find("NextEpochCommit") is not null) return SnapshotPhase.Committed;
+        if (isFallbackTriggered) return SnapshotPhase.Fallback;
+        return epochs.Find("NextEpochSetup") is not null ? SnapshotPhase.Setup : SnapshotPhase.Staking;
+    }
+
+    /// <summary>Whether a chain ID has only safe characters, since the runbook prints it in a shell command.</summary>
+    private static bool IsShellSafe(string? chainId) => chainId is { Length: > 0 and <= 64 }
+        && chainId.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-');
+
     /// <summary>The header of the newest block, and the protocol state entry that it commits to.</summary>
     /// <remarks>Also accepts flow-go's layouts from 2025: blocks wrapped in proposals, and blocks without a nested
     /// header.</remarks>
@@ -163,8 +169,9 @@ internal static class SnapshotReader
         if (blocks.Length == 0) throw new FormatException("SealingSegment.Blocks is empty");
         SnapshotJson newest = blocks.MaxBy(block => HeaderOf(block)["View"].Whole(0, MaxViews));
         SnapshotJson id = newest["Payload"]["ProtocolStateID"];
-        return (HeaderOf(newest), (segment["ProtocolStateEntries"].Find(id.Text())
-            ?? throw id.Invalid("a key of ProtocolStateEntries")).Named("ProtocolStateEntries[…]"));
+        SnapshotJson state = segment["ProtocolStateEntries"].Find(id.Text())
+            ?? throw id.Invalid("a key of ProtocolStateEntries");
+        return (HeaderOf(newest), state.Named("ProtocolStateEntries[…]"));
 
         static SnapshotJson HeaderOf(SnapshotJson block) => block.Find("Header") ?? block;
     }
@@ -180,10 +187,11 @@ internal static class SnapshotReader
         // The target view time must be at least a millisecond.
         ulong duration = setup["TargetDuration"].Whole((finalView - firstView) / 1000 + 1, SecondsPerYear);
         // The EpochSetup event lacks the end of the staking phase. Derive it, as DKG phases have equal lengths.
-        return new SnapshotEpoch(setup["Counter"].Whole(0, MaxViews),
-            new EpochTiming(
-                new View(firstView), new View(finalView), duration, setup["TargetEndTime"].Whole(0, LatestTime)),
-            phase1End - ulong.Min(phaseLength, phase1End - firstView), phaseLength);
+        ulong stakingEnd = phase1End - ulong.Min(phaseLength, phase1End - firstView);
+        ulong counter = setup["Counter"].Whole(0, MaxViews);
+        ulong targetEnd = setup["TargetEndTime"].Whole(0, LatestTime);
+        EpochTiming timing = new(new View(firstView), new View(finalView), duration, targetEnd);
+        return new SnapshotEpoch(counter, timing, stakingEnd, phaseLength);
     }
 
     private static (ulong[] FinalViews, ulong? LastLength) ExtensionsOf(SnapshotJson current, SnapshotEpoch epoch)
@@ -213,11 +221,13 @@ internal static class SnapshotReader
         return (Views("FinalizationSafetyThreshold") ?? Views("EpochCommitSafetyThreshold"),
             Views("EpochExtensionViewCount"));
 
-        ulong? Views(string name) => !store.TryGetValue(name, out ulong views)
-            ? legacyParameters?.Find(name)?.Whole(1, LongestEpoch)
-            : views is >= 1 and <= LongestEpoch ? views
-            : throw new FormatException(FormattableString.Invariant(
+        ulong? Views(string name)
+        {
+            if (!store.TryGetValue(name, out ulong views)) return legacyParameters?.Find(name)?.Whole(1, LongestEpoch);
+            if (views is >= 1 and <= LongestEpoch) return views;
+            throw new FormatException(FormattableString.Invariant(
                 $"{name} in KVStore.Data must be from 1 to {LongestEpoch}, but is {views}"));
+        }
     }
 
     /// <summary>The last accepted protocol version upgrade (kvstore/models.go, UpgradableModel).</summary>
@@ -279,9 +289,9 @@ internal static class SnapshotReader
     {
         if (time.Value.ValueKind != JsonValueKind.String || !time.Text().Contains('-'))
         {
-            return time.Whole(0, LatestTime * 1000) is > LatestTime and var milliseconds
-                ? (long)(milliseconds / 1000)
-                : throw time.Invalid("in UNIX milliseconds");
+            // A number that would be a valid time in seconds is too small for milliseconds.
+            ulong milliseconds = time.Whole(0, LatestTime * 1000);
+            return milliseconds > LatestTime ? (long)(milliseconds / 1000) : throw time.Invalid("in UNIX milliseconds");
         }
 
         return DateTimeOffset.TryParse(time.Text(), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal,

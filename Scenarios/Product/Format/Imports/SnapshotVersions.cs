@@ -27,19 +27,22 @@ internal sealed record SnapshotVersions(ulong? Protocol, ulong? Height, IReadOnl
         var all => $"version boundaries {string.Join(", ", all[..^1])} and {all[^1]}",
     };
 
-    /// <summary>Everything in words.</summary>
+    /// <summary>The versions in words, as in "protocol version 2; no version boundary".</summary>
     public string Summary => $"protocol version {Protocol?.ToString(CultureInfo.InvariantCulture) ?? "unknown"}"
         + (Pending is { } next ? Invariant($", and {next.Version} from view {next.ActivationView.Value}") : "")
         + $"; {BoundaryList}";
 
+    /// <summary>Reads the versions from a snapshot's JSON.</summary>
+    /// <param name="head">The newest block's header, and the protocol state that it commits to.</param>
     /// <param name="upgrade">The last upgrade that the key-value store has accepted; null for none.</param>
     /// <exception cref="FormatException">A field is invalid.</exception>
     public static SnapshotVersions Of(SnapshotJson root, (SnapshotJson Header, SnapshotJson State) head,
         ProtocolSnapshot snapshot, VersionUpgrade? upgrade)
     {
         SnapshotJson[] boundaries = root.Find("SealedVersionBeacon")?.Items("VersionBoundaries") ?? [];
-        return new(head.State.Find("KVStore")?.Find("Version")?.Whole(0, int.MaxValue),
-            head.Header.Find("Height")?.Whole(0, long.MaxValue),
+        return new(
+            Protocol: head.State.Find("KVStore")?.Find("Version")?.Whole(0, int.MaxValue),
+            Height: head.Header.Find("Height")?.Whole(0, long.MaxValue),
             [.. boundaries.Select(BoundaryOf).OrderBy(boundary => boundary.Height)])
         {
             View = snapshot.View,

@@ -4,17 +4,14 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>
-/// The conditions under which keys take effect, by which planning warns about a key that does nothing. This file has
-/// those of consensus, the network and epochs.
-/// </summary>
-/// <remarks>A condition may be false only where its key can change neither a run nor the answer.</remarks>
+/// <summary>The conditions under which keys take effect, by which planning warns about a key that does nothing. This file has those of consensus, the network and epochs; the other parts are Applies.Pipeline, Applies.Upgrades and Applies.Studies.</summary>
+/// <remarks>Each has three clauses and a test: the requirement that the key reference prints, the reason why the key has no effect in a run that fails the test, and the remedy. The test gets a <see cref="KeyUse"/>: the written key, and one planned run that it reaches. It may be false only where the key can change neither a run nor the answer.</remarks>
 internal static partial class Applies
 {
     /// <summary>For a key that may always have an effect, or that planning rejects where it has none.</summary>
     public static readonly KeyCondition Always = new(onlyIf: null);
 
-    /// <summary>For a timeout. Metrics read the set's other parameters even if every image overrides them.</summary>
+    /// <summary>For a timeout parameter, which has no effect if every consensus node's image overrides it. A set's other parameters still have one then, as metrics read them.</summary>
     public static RunCondition OnConsensusNodes => new("consensus nodes get this value",
         "every consensus node runs an image with another value",
         "write it in an image that a rollout gives to consensus nodes", ReachesConsensus);
@@ -24,9 +21,9 @@ internal static partial class Applies
 
     public static RunCondition WithoutCruiseControl => new RunCondition("cruise control is disabled",
         "cruise control is enabled", "write 'cruise-ctl-enabled: false', or leave the value out",
-        use => IsTuned(use, ParameterFormat.Enabled.Key) || IsTuned(use, "controller") || use.Run
-            .ParametersWith(use.Image)
-            .Any(parameters => !parameters.CruiseControl.Enabled || parameters.Rules?.Controller is not null))
+        use => IsTuned(use, ParameterFormat.Enabled.Key) || IsTuned(use, "controller")
+            || use.Run.ParametersWith(use.Image)
+                .Any(parameters => !parameters.CruiseControl.Enabled || parameters.Rules?.Controller is not null))
         .And(InConsensusImage);
 
     /// <summary>For a parameter or rule that other roles do not follow.</summary>
@@ -79,6 +76,7 @@ internal static partial class Applies
     private static bool HasCruiseControl(KeyUse use) => IsTuned(use, ParameterFormat.Enabled.Key)
         || use.Run.ParametersWith(use.Image).Any(parameters => parameters.CruiseControl.Enabled);
 
+    /// <summary>Whether the scenario's <c>tune</c> search varies a key, so that it may have any value.</summary>
     private static bool IsTuned(KeyUse use, string key) => use.Run.Scenario.Tune?.Ranges
         .Any(range => range.Setting.Field.Key == key) == true;
 

@@ -2,7 +2,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Error hints for keys written in the wrong section.</summary>
+/// <summary>Hints for the error about an unknown key: where the key belongs, or what was probably meant. Each <c>In…</c> method serves one place in a file, and returns null if it has no hint.</summary>
+/// <remarks>An input (<see cref="InputPath"/>) is a key that sets and sweeps may vary, named by its dotted path. Its <c>Refusal</c> says why it cannot be varied by a single value. It <c>IsCopy</c> if it repeats another input inside a release or a scripted upgrade; hints prefer the original.</remarks>
 internal static class KeyHints
 {
     private const string CrashEvery = "crash-every";
@@ -17,13 +18,14 @@ internal static class KeyHints
     public static ScenarioException WithHome(ScenarioException wrong, YamlNode written)
     {
         if (wrong is not { Unknown: { } unknown, At: var (_, line, column) }) return wrong;
+        // The scenario with the error is the last one that begins before it.
         YamlMapping? scenario = ((written as YamlMapping)?.Find("scenarios")?.Each ?? [written]).OfType<YamlMapping>()
             .LastOrDefault(mapping => (mapping.At.Line, mapping.At.Column).CompareTo((line, column)) <= 0);
-        return KeyLocator.Describe(ScenarioFormat.Section, unknown.Key,
-            (parentKey, key) => scenario is null || StudyConflicts.Allows(scenario, parentKey, key)) is { } home
-            ? wrong.Reworded($"{unknown.Said}; it belongs {home}"
-                + (unknown.Near is { } near ? $" (or did you mean '{near}'?)" : ""))
-            : wrong;
+        string? home = KeyLocator.Describe(ScenarioFormat.Section, unknown.Key,
+            (parentKey, key) => scenario is null || StudyConflicts.Allows(scenario, parentKey, key));
+        if (home is null) return wrong;
+        string alternative = unknown.Near is { } near ? $" (or did you mean '{near}'?)" : "";
+        return wrong.Reworded($"{unknown.Said}; it belongs {home}{alternative}");
     }
 
     /// <summary>Why a <c>sweep</c> cannot vary a key, or the paths that it may mean; null to list near names.</summary>
@@ -37,12 +39,16 @@ internal static class KeyHints
         if (key is "offline" or "offline-share" or "offline-nodes")
             return "vary 'faults.crash.share' or 'faults.crash.count'";
         if (InputList.WhyShared(key) is { } reason) return reason;
+
+        // The path may lead into a list, or into an input that cannot vary.
         if (EnclosingInput(key) is { Field.Shape.EntryForm: not null } list && !list.Parts.Any())
             return HintForListEntry(key, list);
-        if (EnclosingInput(key) is { Refusal: { } refusal } outer && !outer.Parts.Any())
-            return $"as for '{outer.Path}', {refusal}";
+        if (EnclosingInput(key) is { Refusal: { } outerRefusal } outer && !outer.Parts.Any())
+            return $"as for '{outer.Path}', {outerRefusal}";
         if (FindInInnerList(key) is { } inner) return $"did you mean '{inner.Path}'?";
         if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
+
+        // Otherwise it may be the end of an input's path, or a synonym.
         key = key.Replace($"{ModelFormat.Parameters.Key}.", "");
         if (IsNonInputKey(key.Split('.')[0])) return "it changes no run; write a scenario for each value";
         InputPath[] meant = [.. InputList.All.Where(input =>
@@ -116,8 +122,11 @@ internal static class KeyHints
                 && !InputList.All.Any(other => other.Field.Key == step));
     }
 
-    private static string DidYouMean(InputPath[] meant) => "did you mean " + string.Join(" or ",
-        meant.Where(input => input.Refusal is null).Take(3).Select(input => $"'{input.Path}'")) + "?";
+    private static string DidYouMean(InputPath[] meant)
+    {
+        var paths = meant.Where(input => input.Refusal is null).Take(3).Select(input => $"'{input.Path}'");
+        return $"did you mean {string.Join(" or ", paths)}?";
+    }
 
     /// <summary>The hint for an empty section whose keys all have defaults.</summary>
     public static string? Empty(YamlNode node) => node.SaysNothing ? "write {} for the defaults" : null;
@@ -160,10 +169,11 @@ internal static class KeyHints
         string key = entry.Key.Text;
         if ((InputList.WhyShared(key) ?? InputList.FindByName(key)?.Refusal) is { } why) return why;
         if (InputList.Spelt(key) is { } name) return InputList.FindByName(name)!.Depth > 1 ? $"write '{name}'" : null;
-        bool isShared = InputList.All.Count(input => input.Endings.Contains(key)) > 1;
-        return key.Contains('.') || (isShared && key is not "chance") ? InSweep(key) : null;
+        bool isAmbiguous = InputList.All.Count(input => input.Endings.Contains(key)) > 1;
+        return key.Contains('.') || (isAmbiguous && key is not "chance") ? InSweep(key) : null;
     }
 
+    /// <summary>The interval that the user wrote in a misplaced entry, to repeat it in the hint; 30m if there is none.</summary>
     private static string IntervalOf(YamlEntry entry) =>
         ((entry.Value as YamlMapping)?.Find("every") ?? entry.Value) is YamlScalar every
             && RestoreFormat.Interval.Takes(every) ? every.Text : "30m";

@@ -24,29 +24,28 @@ internal sealed class LenientSchema
 
     private LenientSchema(JsonObject usualDefinitions) => this.usualDefinitions = usualDefinitions;
 
+    /// <summary>Returns a copy of a schema in which each subschema is an <c>anyOf</c> of its usual form and all others.</summary>
     /// <param name="document">The usual forms, with repeated parts in <c>$defs</c>.</param>
     public static JsonObject Widen(JsonObject document)
     {
         LenientSchema lenient = new(document[Definitions]!.AsObject());
-        JsonObject root = lenient.Widened(Without(document, Definitions), "");
+        JsonObject root = lenient.Widened(Without(document, Definitions), key: "");
         root[Definitions] = lenient.definitions;
         return root;
     }
 
+    /// <param name="key">The scenario key that the subschema describes, after which new definitions are named.</param>
     private JsonObject Widened(JsonObject schema, string key)
     {
         JsonObject json = Without(schema, "description", Spellings.Keyword);
         JsonObject[] declared = [.. (schema[Spellings.Keyword] as JsonArray ?? []).Select(form => form!.AsObject())];
-        JsonObject[] forms =
-        [
-            .. FormsOf(json, key),
-            // A declared pattern already covers the words, and more of them than the usual form offers.
-            .. WordsOf(json) is [_, ..] words && !Array.Exists(declared, form => form["pattern"] is not null)
-                ? [Spelling(Spellings.Text(Spellings.Words(words)), key)]
-                : (JsonObject[])[],
-            .. declared.Select(form => Spelling(form, key)),
-        ];
-        JsonObject all = AnyOf(forms);
+        List<JsonObject> forms = [.. FormsOf(json, key)];
+        // A declared pattern already covers the keywords, and more of them than the usual form offers.
+        bool declaresPattern = Array.Exists(declared, form => form["pattern"] is not null);
+        if (WordsOf(json) is [_, ..] words && !declaresPattern)
+            forms.Add(Spelling(Spellings.Text(Spellings.Words(words)), key));
+        forms.AddRange(declared.Select(form => Spelling(form, key)));
+        JsonObject all = AnyOf([.. forms]);
         if (schema["description"] is { } description) all["description"] = description.DeepClone();
         return all;
     }
@@ -65,6 +64,7 @@ internal sealed class LenientSchema
         _ => [SharedSchemas.Inside(schema, key, Widened)],
     };
 
+    /// <summary>The forms of a text. A pattern with Unicode classes is rewritten in two portable versions.</summary>
     private JsonObject[] TextForms(JsonObject schema, string pattern, string key)
     {
         if (!pattern.Contains(@"\p{")) return [schema, .. TypedForms(pattern)];
@@ -80,7 +80,7 @@ internal sealed class LenientSchema
             .Where(word => word?.GetValueKind() is JsonValueKind.String).Select(word => word!.ToString()),
     ];
 
-    /// <summary>The values that YAML reads as numbers or booleans, although a pattern means their text.</summary>
+    /// <summary>The values that YAML reads as numbers or booleans, although a pattern means their text. Sample texts show which of those the pattern accepts.</summary>
     private static IEnumerable<JsonObject> TypedForms(string pattern)
     {
         Regex text = new(pattern);
@@ -101,7 +101,7 @@ internal sealed class LenientSchema
         }
     }
 
-    /// <summary>A list, and what <see cref="ListShape{T}"/> reads without brackets.</summary>
+    /// <summary>The forms of a list: in brackets, and what <see cref="ListShape{T}"/> reads without them, which is a single entry, values separated by commas, or a mapping from names to entries.</summary>
     private JsonObject[] ListForms(JsonObject list, JsonObject written, string key)
     {
         JsonObject item = written[Reference] is null ? written : CanonicalOf(written);
@@ -165,11 +165,14 @@ internal sealed class LenientSchema
 
     private static JsonObject ReferenceTo(string name) => new() { [Reference] = $"#/{Definitions}/{name}" };
 
-    private static JsonObject AnyOf(params JsonObject[] forms) => forms is [var only] ? only : new()
+    /// <summary>Combines alternatives, and flattens those that are only an <c>anyOf</c> themselves.</summary>
+    private static JsonObject AnyOf(params JsonObject[] forms)
     {
-        ["anyOf"] = Copies([.. forms.SelectMany(form =>
-            form is { Count: 1 } && form["anyOf"] is JsonArray inner ? inner.OfType<JsonObject>() : [form])]),
-    };
+        if (forms is [var only]) return only;
+        IEnumerable<JsonObject> flattened = forms.SelectMany(form =>
+            form is { Count: 1 } && form["anyOf"] is JsonArray inner ? inner.OfType<JsonObject>() : [form]);
+        return new() { ["anyOf"] = Copies([.. flattened]) };
+    }
 
     private static JsonArray Copies(params JsonObject[] forms) => new([.. forms.Select(form => form.DeepClone())]);
 

@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The sections of the network model. A profile defines them, and a scenario overrides some.</summary>
+/// <summary>The sections of the network model. A profile defines them, and a scenario overrides some. So they are kept as YAML (<see cref="UnreadShape"/>), and parsed only once the layers are merged.</summary>
 internal static class ModelFormat
 {
     public static readonly Field<YamlNode> Nodes = new("nodes", Applies.Always, new UnreadShape(NodesFormat.Shape),
@@ -74,13 +74,13 @@ internal sealed record Profile(string Name, YamlMapping Model, IReadOnlyList<Pro
 internal static class ProfileFormat
 {
     private static readonly Field<long> Version = new("format", Applies.Always, Scalars.Whole(2, 2),
-        "Version of the format.", true);
+        "Version of the format.", isRequired: true);
 
     private static readonly Field<string> Name = new("profile", Applies.Always, Scalars.Name, "The profile's name.",
-        true);
+        isRequired: true);
 
     private static readonly Field<string> Description = new("description", Applies.Always, Scalars.Text,
-        "The network that the profile models.", true);
+        "The network that the profile models.", isRequired: true);
 
     private static readonly Field<IReadOnlyList<ProfileCalibration>> CalibrationField = new("calibration",
         Applies.Always,
@@ -90,7 +90,8 @@ internal static class ProfileFormat
         "The outages of a typical week, used by scenarios with 'outages: ordinary'.");
 
     private static readonly Field<IReadOnlyList<Role>> AssumedCounts = new("assumed-counts", Applies.Always,
-        new ListShape<Role>("a list of roles", Choices.Define("a role", NodesFormat.Roles), 0, NodesFormat.Roles.Count),
+        new ListShape<Role>("a list of roles", Choices.Define("a role", NodesFormat.Roles),
+            min: 0, max: NodesFormat.Roles.Count),
         "The roles whose number of nodes is an assumption. Upgrade studies say so.");
 
     public static readonly Section<Profile> Section = new("a profile",
@@ -102,6 +103,7 @@ internal static class ProfileFormat
 
     private static Profile Build(SectionReader at)
     {
+        // Layer validates a section, although it is parsed only later.
         foreach (Field<YamlNode> field in ModelFormat.Fields) at.Layer(field);
         YamlMapping sections = at.Only(ModelFormat.Fields);
         IReadOnlyList<ProfileCalibration> calibrations = at.Or(CalibrationField, []);
@@ -125,9 +127,11 @@ internal static class ProfileFormat
         };
     }
 
-    private static bool HasCruiseControl(YamlMapping sections) =>
-        sections.Find(ModelFormat.Parameters.Key) is not YamlMapping parameters
-        || parameters.Find(ParameterFormat.Enabled.Key) is not { } enabled || Scalars.Truth.Read(enabled);
+    private static bool HasCruiseControl(YamlMapping sections)
+    {
+        YamlMapping? parameters = sections.Find(ModelFormat.Parameters.Key) as YamlMapping;
+        return parameters?.Find(ParameterFormat.Enabled.Key) is not { } enabled || Scalars.Truth.Read(enabled);
+    }
 }
 
 /// <summary>The name of a built-in profile, or the path of a profile file.</summary>
@@ -173,16 +177,16 @@ internal static class CalibrationFormat
 {
     private static readonly Field<YamlScalar> Constant = new("constant", Applies.Always, Scalars.Placed(
         Scalars.OneOf("a processing step", ProcessingFormat.Keys)),
-        "The key of 'processing' that was fitted. Do not also set it there.", true);
+        "The key of 'processing' that was fitted. Do not also set it there.", isRequired: true);
 
     private static readonly Field<YamlNode> Cost = new("cost", Applies.Always,
-        new UnreadShape(Distributions.OfDurations), "The fitted processing time.", true);
+        new UnreadShape(Distributions.OfDurations), "The fitted processing time.", isRequired: true);
 
     private static readonly Field<string> FittedOn = new("fitted-on", Applies.Always, Scalars.Text,
-        "The published measurement, and the model's value for it.", true);
+        "The published measurement, and the model's value for it.", isRequired: true);
 
     private static readonly Field<string> Predicts = new("predicts", Applies.Always, Scalars.Text,
-        "Measurements that were not used in the fit, including those that the model misses.", true);
+        "Measurements that were not used in the fit, including those that the model misses.", isRequired: true);
 
     public static readonly Section<ProfileCalibration> Section = new("calibration",
         [Constant, Cost, FittedOn, Predicts],
@@ -191,9 +195,10 @@ internal static class CalibrationFormat
     /// <summary>One calibration, or a list of them.</summary>
     public static readonly YamlShape<IReadOnlyList<ProfileCalibration>> Shape =
         new EitherShape<IReadOnlyList<ProfileCalibration>>(
-            "a calibration, or a list of calibrations", null,
-            new ListShape<ProfileCalibration>("a list of calibrations", Section, 1, 10),
-            new MappedShape<ProfileCalibration, IReadOnlyList<ProfileCalibration>>(Section,
+            "a calibration, or a list of calibrations",
+            scalar: null,
+            list: new ListShape<ProfileCalibration>("a list of calibrations", Section, min: 1, max: 10),
+            mapping: new MappedShape<ProfileCalibration, IReadOnlyList<ProfileCalibration>>(Section,
                 (calibration, _) => [calibration]));
 }
 
@@ -218,14 +223,15 @@ internal static class AssumptionFormat
 {
     private static readonly Field<YamlScalar> Name = new("name", Applies.Always,
         Scalars.Placed(Scalars.Name),
-        "The name of the assumption. A scenario's entry replaces the profile's entry with the same name.", true);
+        "The name of the assumption. A scenario's entry replaces the profile's entry with the same name.",
+        isRequired: true);
 
     private static readonly Field<string> Because = new("because", Applies.Always, Scalars.Text,
-        "Why the assumption is uncertain, and why the alternatives cover the plausible range.", true);
+        "Why the assumption is uncertain, and why the alternatives cover the plausible range.", isRequired: true);
 
     private static readonly Field<IReadOnlyList<ModelVariant>> Instead = new("instead", Applies.Always,
-        new ListShape<ModelVariant>("a list of at least one model variant", VariantFormat.Section, 1, 20),
-        "Alternatives to the assumption: both ends of a range, or any other model variants.", true);
+        new ListShape<ModelVariant>("a list of at least one model variant", VariantFormat.Section, min: 1, max: 20),
+        "Alternatives to the assumption: both ends of a range, or any other model variants.", isRequired: true);
 
     private static readonly Section<Assumption> Section = new("an assumption",
         [Name, Because, Instead, VariantFormat.OverridesSets], at =>
@@ -240,7 +246,7 @@ internal static class AssumptionFormat
 
     public static readonly Field<IReadOnlyList<Assumption>> Assumed = new("assumed", Applies.Always,
         new MappedShape<IReadOnlyList<Assumption>, IReadOnlyList<Assumption>>(
-            new ListShape<Assumption>("a list of assumptions", Section, 0, 100), (all, _) =>
+            new ListShape<Assumption>("a list of assumptions", Section, min: 0, max: 100), (all, _) =>
             {
                 ScenarioFormat.RejectSameNames("assumption", all, assumption => assumption.Name);
                 return all;
@@ -271,16 +277,19 @@ internal sealed record ModelVariant(
     /// <summary>The keys <c>faults</c>, <c>liars</c> and <c>set-config</c> as written.</summary>
     internal IReadOnlyList<YamlEntry> Additions { get; init; } = [];
 
-    /// <summary>Those of them that are <c>[]</c>, and so remove the entries of the lower layers.</summary>
+    /// <summary>The <see cref="Additions"/> that are <c>[]</c>, and so remove the entries of the lower layers.</summary>
     internal IEnumerable<string> Cleared =>
         Additions.Where(entry => entry.Value.SaysNothing).Select(entry => entry.Key.Text);
 
     /// <summary>The <c>faults</c> or <c>liars</c> under this variant, given those of the lower layers.</summary>
-    internal IEnumerable<YamlMapping> Over(string key, IEnumerable<YamlMapping> lower) =>
-        Cleared.Contains(key) ? []
-            : lower.Concat((Model with { Entries = Additions }).Find(key)?.Each.OfType<YamlMapping>() ?? []);
+    internal IEnumerable<YamlMapping> Over(string key, IEnumerable<YamlMapping> lower)
+    {
+        if (Cleared.Contains(key)) return [];
+        YamlNode? added = (Model with { Entries = Additions }).Find(key);
+        return lower.Concat(added?.Each.OfType<YamlMapping>() ?? []);
+    }
 
-    /// <summary>The same for live changes.</summary>
+    /// <summary>The live changes under this variant, given those of the lower layers.</summary>
     internal IReadOnlyList<WrittenLiveChange> Over(IReadOnlyList<WrittenLiveChange> lower) =>
         Cleared.Contains(SetConfigFormat.Name) ? [] : [.. lower, .. LiveChanges];
 

@@ -2,19 +2,19 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A model variant: an entry of <c>conditions</c> or of an assumption's <c>instead</c>.</summary>
+/// <summary>The keys of a model variant: an entry of <c>conditions</c> or of an assumption's <c>instead</c>. It has a name, and overrides inputs of the scenario, either as nested sections or by their paths.</summary>
 internal static class VariantFormat
 {
     private static readonly Field<YamlScalar> Name = new("name", Applies.Always,
         Scalars.Placed(Scalars.Level),
-        "A name that is unique in this list.", true);
+        "A name that is unique in this list.", isRequired: true);
 
     private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults", Applies.Always,
-        new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 1_000),
+        new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, min: 0, max: 1_000),
             "Faults in addition to the scenario's. [] removes those.");
 
     private static readonly Field<IReadOnlyList<WrittenByzantine>> Liars = new("liars", Applies.Always,
-        new ListShape<WrittenByzantine>("a list of Byzantine behaviours", ByzantineFormat.Shape, 0, 1_000),
+        new ListShape<WrittenByzantine>("a list of Byzantine behaviours", ByzantineFormat.Shape, min: 0, max: 1_000),
             "Byzantine nodes in addition to the scenario's. [] removes those.");
 
     private static readonly Field<long> Chance = new("chance", Applies.Always, ShareFormat.Share,
@@ -49,18 +49,21 @@ internal static class VariantFormat
 
     public static readonly Field<IReadOnlyList<ModelVariant>> Conditions = new("conditions", Applies.Always,
         new MappedShape<IReadOnlyList<ModelVariant>, IReadOnlyList<ModelVariant>>(
-            new ListShape<ModelVariant>("a list of conditions", Section, 0, 100), (all, _) =>
-            {
-                ScenarioFormat.RejectSameNames("condition", all, variant => variant.Name);
-                if (all.Sum(variant => variant.Chance?.Share ?? 0) is > StudyFormat.Everything and var sum)
-                    throw all.Last(variant => variant.Chance is not null).Chance!.Value.At.Error(
-                        "the chances add up to "
-                        + FormattableString.Invariant($"{sum / 1e4m}%, but conditions exclude each other; write at ")
-                        + "most 100% in all, and give conditions that coincide an entry of their own");
-                return all;
-            }),
+            new ListShape<ModelVariant>("a list of conditions", Section,
+                min: 0, max: 100), (all, _) => CheckConditions(all)),
         "Conditions under which every set also runs, one at a time, to measure their impact: offline nodes, a "
         + "partition, slower links. A condition also takes any input by its path or short name.");
+
+    private static IReadOnlyList<ModelVariant> CheckConditions(IReadOnlyList<ModelVariant> all)
+    {
+        ScenarioFormat.RejectSameNames("condition", all, variant => variant.Name);
+        long sumPerMillion = all.Sum(variant => variant.Chance?.Share ?? 0);
+        if (sumPerMillion <= StudyFormat.Everything) return all;
+        SourcePosition lastChance = all.Last(variant => variant.Chance is not null).Chance!.Value.At;
+        throw lastChance.Error("the chances add up to "
+            + FormattableString.Invariant($"{sumPerMillion / 1e4m}%, but conditions exclude each other; write at ")
+            + "most 100% in all, and give conditions that coincide an entry of their own");
+    }
 
     private static ModelVariant Build(SectionReader at)
     {
@@ -77,9 +80,9 @@ internal static class VariantFormat
             Chance = at.Node(Chance) is { } chance ? (at.Get(Chance), chance.At) : null,
             OverridesSets = at.Or(OverridesSets, false),
         };
-        return variant.Study is not null || variant.Model.Entries.Count + variant.Additions.Count > 0
-            ? variant
-            : throw at.At.Error("this changes nothing; write for instance 'processing: { build: 50ms }', or remove "
-                + "it, as all sets also run in the base case");
+        bool hasEffect = variant.Study is not null || variant.Model.Entries.Count + variant.Additions.Count > 0;
+        if (hasEffect) return variant;
+        throw at.At.Error("this changes nothing; write for instance 'processing: { build: 50ms }', or remove "
+            + "it, as all sets also run in the base case");
     }
 }

@@ -3,12 +3,15 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A parsed scenario, validated section by section but not yet merged with its profile.</summary>
+/// <summary>A parsed scenario, validated section by section but not yet merged with its profile. A <see cref="YamlScalar"/> is a value with its position in the file, for error messages.</summary>
+/// <param name="NameAt">The name, with its position.</param>
+/// <param name="Model">The sections that override the profile, still as YAML.</param>
+/// <param name="WarmupViews">Null for the default.</param>
 internal sealed record WrittenScenario(
     YamlScalar NameAt, SourcePosition At, string Question, YamlScalar Profile, YamlMapping Model,
-        IReadOnlyList<ulong> Seeds,
-    RunLength Length, ulong? WarmupViews, SourcePosition WarmupAt, IReadOnlyList<WrittenSet> Sets,
-    IReadOnlyList<Expectation> Expectations, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenByzantine> Liars)
+    IReadOnlyList<ulong> Seeds, RunLength Length, ulong? WarmupViews, SourcePosition WarmupAt,
+    IReadOnlyList<WrittenSet> Sets, IReadOnlyList<Expectation> Expectations, IReadOnlyList<WrittenFault> Faults,
+    IReadOnlyList<WrittenByzantine> Liars)
 {
     public required SourcePosition QuestionAt { get; init; }
 
@@ -33,7 +36,7 @@ internal sealed record WrittenScenario(
     /// <summary>The validation rules to skip while searching an invalid file for further errors.</summary>
     internal IReadOnlyList<string> Unchecked { get; init; } = [];
 
-    /// <inheritdoc cref="Scenario.CommaNotes"/>
+    /// <summary>Warnings about input that may be misread, such as decimal commas.</summary>
     internal IReadOnlyList<string> CommaNotes { get; init; } = [];
 
     /// <summary>Constraints that disqualify sets.</summary>
@@ -61,7 +64,7 @@ internal sealed record WrittenScenario(
     internal IEnumerable<ModelVariant> StudyOverrides =>
         Conditions.Concat(Assumed.SelectMany(assumption => assumption.Instead)).Where(other => other.Study is not null);
 
-    /// <summary>The profile, once each <see cref="RoleFlag"/> has become a key here or in it; null before.</summary>
+    /// <summary>The profile after planning has turned the pasted flags of other roles (<see cref="RoleFlag"/>) into keys of the scenario or the profile; null before that.</summary>
     internal Profile? ProfileWithFlags { get; init; }
 
     /// <summary>The time compression already applied; null for none.</summary>
@@ -81,7 +84,7 @@ internal sealed record WrittenScenario(
     /// <summary>The <c>set-config</c> of the sets that have none of their own.</summary>
     internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
 
-    /// <inheritdoc cref="Scenario.ScriptWindow"/>
+    /// <summary>For a scripted upgrade without a <c>duration</c>, the divergence window that sets its length; otherwise null.</summary>
     internal DivergenceWindow? ScriptWindow { get; init; }
 
     public WrittenMap? Map { get; init; }

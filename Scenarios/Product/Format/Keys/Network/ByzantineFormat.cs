@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A Byzantine behaviour: an entry of <c>liars</c>.</summary>
+/// <summary>The keys of a Byzantine behaviour: an entry of <c>liars</c>. An entry is read in two stages, as the nodes are drawn per seed: parsing reads its keys, and returns a function that later creates the behaviour from the selected nodes.</summary>
 internal static class ByzantineFormat
 {
     private static readonly SimDuration Min = SimDuration.FromMilliseconds(1);
@@ -71,6 +71,9 @@ internal static class ByzantineFormat
     }
 
     private static Kind<WrittenByzantine> Twins(Field<WrittenSelector> nodes) => new(nodes,
-        at => new WrittenByzantine(at.At, nodes.Key, at.Get(nodes), null) { TwinRegion = at.Or(TwinRegion, null!) },
+        at => new WrittenByzantine(at.At, nodes.Key, at.Get(nodes), Make: null)
+        {
+            TwinRegion = at.Or(TwinRegion, null!),
+        },
         TwinRegion);
 }

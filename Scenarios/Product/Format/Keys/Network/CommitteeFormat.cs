@@ -27,7 +27,7 @@ internal static class CommitteeFormat
         CountKey[] varied = [.. NetworkSize.VariedIn(sizes).Select(CountKey.For)];
         if (varied is []) return [];
 
-        // A sweep's first factor is the axis of its plot.
+        // The plot's axis is the count that a sweep varies first, or else the first that varies. Sets that differ only in that count form one line.
         CountKey? first = written[^1].Levels is [var level, ..] ? InputList.FindByName(level.Key.Text)!.Count : null;
         CountKey axis = varied.FirstOrDefault(key => key == first, varied[0]);
         ILookup<string, WrittenSet> setsByLine = written.ToLookup(LineOf);
@@ -62,8 +62,9 @@ internal static class CommitteeFormat
     private static void Check(WrittenScenario scenario, WrittenNodes nodes, CountKey count)
     {
         string key = count.Key;
-        if (scenario.Sets.Select(set => set.Counts.Find(key)).OfType<YamlNode>().FirstOrDefault() is not { At: var at })
-            return;
+        YamlNode? firstOverride = scenario.Sets.Select(set => set.Counts.Find(key)).OfType<YamlNode>().FirstOrDefault();
+        if (firstOverride is null) return;
+        SourcePosition at = firstOverride.At;
         if (nodes.List is not null)
             throw at.Error($"'{key}' cannot resize the node list {nodes.List.Text}; write counts under 'nodes'");
         if (scenario.Tune is not null)
@@ -86,9 +87,13 @@ internal static class CommitteeFormat
     /// A label for a parameter set that ignores one count: the set's other sweep values or, outside a sweep,
     /// its name. Empty if the set overrides nothing but the size.
     /// </summary>
-    private static string SettingsOf(WrittenSet first, CountKey axis) => Others(first, axis).Entries.Count == 0 ? ""
-        : first.Levels.Count == 0 ? first.Name
-        : string.Join('+', first.Levels.Where(level => InputList.FindByName(level.Key.Text)!.Count != axis)
-            .Select(level => $"{level.Key.Text}={FlowText.Format(level.Value)}")
-            .Prepend(first.Series).OfType<string>());
+    private static string SettingsOf(WrittenSet first, CountKey axis)
+    {
+        if (Others(first, axis).Entries.Count == 0) return "";
+        if (first.Levels.Count == 0) return first.Name;
+        IEnumerable<string> otherLevels = first.Levels
+            .Where(level => InputList.FindByName(level.Key.Text)!.Count != axis)
+            .Select(level => $"{level.Key.Text}={FlowText.Format(level.Value)}");
+        return string.Join('+', otherLevels.Prepend(first.Series).OfType<string>());
+    }
 }

@@ -3,8 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The key by which a set or sweep overrides the number of nodes of a role.</summary>
-/// <param name="Guesses">Other words for such a node, in the singular.</param>
+/// <summary>The key by which a set or sweep overrides the number of nodes of a role, such as <c>verification-nodes</c>.</summary>
+/// <param name="Guesses">Other words that users may write for such a node, in the singular.</param>
 internal sealed record CountKey(Role Role, Field<long> Field, string[] Guesses)
 {
     public static readonly IReadOnlyList<CountKey> All =
@@ -15,7 +15,7 @@ internal sealed record CountKey(Role Role, Field<long> Field, string[] Guesses)
 
     public static readonly IReadOnlyList<Field> Fields = [.. All.Select(key => key.Field)];
 
-    /// <summary>The words that a guess may have beside the role.</summary>
+    /// <summary>The words that a mistaken key may have besides the role, as in <c>number-of-verifiers</c>.</summary>
     private static readonly string[] Fillers = ["node", "nodes", "count", "size", "number", "num", "n", "of"];
 
     public string Key => Field.Key;
@@ -32,7 +32,7 @@ internal sealed record CountKey(Role Role, Field<long> Field, string[] Guesses)
             .Any(name => Suggestions.IsSame(name, word) || Suggestions.IsSame($"{name}s", word)));
     }
 
-    /// <summary>The counts among the keys of a set.</summary>
+    /// <summary>Selects the node counts among the keys of a set, without those that are empty.</summary>
     public static YamlMapping AllIn(YamlMapping keys) => Yaml.Mapping([.. All.Select(countKey =>
         (countKey.Key, (object?)(keys.Find(countKey.Key) is { SaysNothing: false } count ? count : null)))]);
 

@@ -1,15 +1,14 @@
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>A built-in kind of fault, with all that sweeps and messages need to know of it.</summary>
-/// <param name="Labels">The names of swept keys, by their words below the fault's key; that key itself has no words.
-/// Any other key is named by its words.</param>
-/// <param name="Example">The key's value in advice to add the fault; null for a node selector or an ellipsis.</param>
+/// <param name="Labels">The names that reports give to swept keys of the fault, by their path below the fault's key: for <c>crash</c>, "count" is labelled "offline nodes". The empty path is the fault's key itself. A key that is not listed is labelled with its path.</param>
+/// <param name="Example">A value for messages that advise adding the fault, such as "1%"; null to show a node selector or an ellipsis.</param>
 /// <param name="Delays">Whether it changes how long a message or a step of a node takes.</param>
 internal sealed record FaultEntry(
     Kind<WrittenFault> Kind, (string Words, string Text)[] Labels, string? Example, bool Delays)
 {
     public string Key => Kind.Field.Key;
 
-    /// <summary>Null unless <see cref="Labels"/> has the key.</summary>
+    /// <summary>The label of the key with this path; null if none is listed.</summary>
     public string? LabelFor(string words) => Array.Find(Labels, label => label.Words == words).Text;
 }

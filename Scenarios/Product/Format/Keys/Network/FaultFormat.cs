@@ -35,7 +35,7 @@ internal abstract record WrittenFault(SourcePosition At, string Kind, Window Dur
         WrittenSelector Who, Func<Window, NodeSet, NodeFault> Make) : WrittenFault(At, Kind, During, DuringAt);
 }
 
-/// <summary>An entry of <c>faults</c>.</summary>
+/// <summary>The keys of a fault: an entry of <c>faults</c>. An entry is read in two stages, as the nodes are drawn per seed: parsing reads its keys, and returns a function that later creates the fault from its period and its selected nodes.</summary>
 internal static class FaultFormat
 {
     private const long NeutralFactor = 1_000_000;
@@ -48,26 +48,27 @@ internal static class FaultFormat
         Scalars.Duration(SimDuration.Zero, Hour), "Added latency. Default 0s.");
 
     private static readonly Field<long> Chance = new("chance", Applies.Always, Scalars.Percent,
-        "Share of messages that are delivered twice.", true);
+        "Share of messages that are delivered twice.", isRequired: true);
 
     private static readonly Field<SimDuration> After = new("after", Applies.Always,
-        Scalars.Duration(SimDuration.Zero, Hour), "Delay between the first and the second copy.", true);
+        Scalars.Duration(SimDuration.Zero, Hour), "Delay between the first and the second copy.", isRequired: true);
 
     private static readonly Field<long> SlowDown = new("factor", Applies.Always, Scalars.Millionths(1_000),
-        "Multiplier for all of the nodes' processing times, including those of execution and verification.", true);
+        "Multiplier for all of the nodes' processing times, including those of execution and verification.",
+        isRequired: true);
 
     internal static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
         "When the fault is active, in simulated time: 100s..200s, 100s.. until the end, or 0s.. for the whole "
-        + "run.", true)
+        + "run.", isRequired: true)
     {
         Example = "0s..",
     };
 
     private static readonly Field<WrittenSelector> From = new("from", Applies.Always, SelectorFormat.Section,
-        "For network faults: the senders whose messages are affected.", "all nodes");
+        "For network faults: the senders whose messages are affected.", usual: "all nodes");
 
     private static readonly Field<WrittenSelector> To = new("to", Applies.Always, SelectorFormat.Section,
-        "For network faults: the receivers whose messages are affected.", "all nodes");
+        "For network faults: the receivers whose messages are affected.", usual: "all nodes");
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
         "For slow-node and clock-skew: the affected nodes.");
@@ -196,15 +197,15 @@ internal static class OutageFormat
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
-        "The nodes that have outages.", true);
+        "The nodes that have outages.", isRequired: true);
 
     private static readonly Field<SimDuration> Every = new("every", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), Year),
-        "Mean uptime of a node between outages; exponentially distributed.", true);
+        "Mean uptime of a node between outages; exponentially distributed.", isRequired: true);
 
     private static readonly Field<SimDuration> Lasting = new("for", Applies.Always,
         Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(86_400)),
-        "Duration of an outage. The node then restarts from its disk.", true);
+        "Duration of an outage. The node then restarts from its disk.", isRequired: true);
 
     public static readonly Section<WrittenOutage> Section = new("outages", [OfKey, Every, Lasting], at =>
         new WrittenOutage(at.At, at.Get(OfKey), at.Get(Every), at.Get(Lasting),
@@ -214,14 +215,17 @@ internal static class OutageFormat
     public static readonly YamlShape<Func<Profile, WrittenOutage>> Shape =
         new EitherShape<Func<Profile, WrittenOutage>>(
             "'ordinary', or a mapping with 'of', 'every' and 'for'",
-            new MappedShape<string, Func<Profile, WrittenOutage>>(Scalars.OneOf("'ordinary'", ["ordinary"]),
-                (_, node) => profile => profile.Outages is { } known
-                    ? known with { At = node.At }
-                    : throw node.At.Error(
-                        $"the profile '{profile.Name}' has no ordinary outage rate; write your own, such "
-                        + "as '{ of: { role: consensus }, every: 20h, for: 1m }'")),
-            null,
-            new MappedShape<WrittenOutage, Func<Profile, WrittenOutage>>(Section, (outage, _) => _ => outage));
+            scalar: new MappedShape<string, Func<Profile, WrittenOutage>>(
+                Scalars.OneOf("'ordinary'", ["ordinary"]), (_, node) => profile => OrdinaryOutages(profile, node.At)),
+            list: null,
+            mapping: new MappedShape<WrittenOutage, Func<Profile, WrittenOutage>>(Section, (outage, _) => _ => outage));
+
+    private static WrittenOutage OrdinaryOutages(Profile profile, SourcePosition position)
+    {
+        if (profile.Outages is { } known) return known with { At = position };
+        throw position.Error($"the profile '{profile.Name}' has no ordinary outage rate; write your own, such "
+            + "as '{ of: { role: consensus }, every: 20h, for: 1m }'");
+    }
 }
 
 /// <summary>Periods of simulated time: <c>100s..200s</c>, or open-ended <c>100s..</c>.</summary>
@@ -234,6 +238,7 @@ internal static class WindowFormat
     private static readonly string Pattern =
         $@"^{GoDuration.Pattern.TrimStart('^').TrimEnd('$')}\.\.({GoDuration.Pattern.TrimStart('^').TrimEnd('$')})?$";
 
+    /// <summary>Captures the start and end of 1m..2m, 1m-2m or "1m to 2m".</summary>
     private static readonly Regex Ends = new(
         @"^(\S.*?) *(?:\.{2,}|(?<=[0-9a-zµμ]) *- *(?=[0-9.])|(?<=[0-9a-zµμ]) +(?:to|until|till) +) *(.*)\z",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);

@@ -5,7 +5,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The parsed <c>network</c> section, before the RTT matrix is loaded.</summary>
+/// <summary>The parsed <c>network</c> section, before the RTT matrix is loaded. Shares, chances and fractions are in millionths, and the uplink in bits per second.</summary>
 internal sealed record WrittenNetwork(
     YamlScalar Rtt, IReadOnlyList<(YamlScalar Region, long Share)> Placement, Quantiles Jitter,
     long SpikeChance, long SpikeExtra, long Uplink, MessageSizes Sizes)
@@ -35,7 +35,7 @@ internal sealed record WrittenNetwork(
     };
 }
 
-/// <summary>The <c>network</c> section.</summary>
+/// <summary>The keys of the <c>network</c> section. Each <see cref="Field"/> declares a key: its name, when it takes effect, its parser and its description in the reference.</summary>
 internal static class NetworkFormat
 {
     private static readonly Field<YamlScalar> Rtt = new("rtt", Applies.Always, Scalars.Placed(MatrixName.Shape),
@@ -159,10 +159,7 @@ internal static class MatrixName
     public static readonly string[] BuiltIn = ["aws"];
 
     public static readonly ScalarShape<string> Shape = new(
-        "a built-in RTT matrix or the path of a table", text => IsPath(text)
-            ? text
-            : Suggestions.Same(text, BuiltIn) ?? throw new FormatException($"'{text}' is not an RTT matrix; "
-                + $"{Suggestions.Allowed(text, [.. BuiltIn, "the path of a file ending in .csv"])}"),
+        "a built-in RTT matrix or the path of a table", Parse,
         () => new JsonObject
         {
             ["anyOf"] = new JsonArray(
@@ -175,6 +172,13 @@ internal static class MatrixName
     /// </summary>
     public static bool IsPath(string text) =>
         Regex.IsMatch(text, PathPattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
+
+    private static string Parse(string text)
+    {
+        if (IsPath(text)) return text;
+        return Suggestions.Same(text, BuiltIn) ?? throw new FormatException($"'{text}' is not an RTT matrix; "
+            + Suggestions.Allowed(text, [.. BuiltIn, "the path of a file ending in .csv"]));
+    }
 
     internal static JsonObject PathSchema() => new JsonObject { ["type"] = "string", ["pattern"] = PathPattern }
         .Also(new JsonObject { ["type"] = "string", ["pattern"] = Spellings.AnyCase(PathPattern) });
@@ -219,9 +223,11 @@ internal sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRe
 
     /// <summary>The index of a region.</summary>
     /// <exception cref="ScenarioException">There is no such region.</exception>
-    public int IndexOf(YamlScalar region) => IndexOf(region.Text) is >= 0 and var found
-        ? found
-        : throw region.At.Error(Placement.UnknownRegion(region.Text, this));
+    public int IndexOf(YamlScalar region)
+    {
+        int found = IndexOf(region.Text);
+        return found >= 0 ? found : throw region.At.Error(Placement.UnknownRegion(region.Text, this));
+    }
 
     /// <summary>A copy with extra round-trip time between some regions and all others.</summary>
     public RttMatrix With(IReadOnlyList<(YamlScalar Region, SimDuration Extra)> extra)

@@ -42,9 +42,10 @@ internal static class NodesFormat
 
     public static readonly YamlShape<WrittenNodes> Shape = new EitherShape<WrittenNodes>(
         "a mapping of roles to counts, or the path of a node list",
-        new MappedShape<string, WrittenNodes>(
-            ListPath, (_, node) => new WrittenNodes(node.At, (YamlScalar)node, [], 0)),
-        null, Counts);
+        scalar: new MappedShape<string, WrittenNodes>(
+            ListPath, (_, node) => new WrittenNodes(node.At, List: (YamlScalar)node, Counts: [], Weight: 0)),
+        list: null,
+        mapping: Counts);
 
     private static WrittenNodes Build(SectionReader at)
     {
@@ -61,7 +62,7 @@ internal static class NodesFormat
         long weight = at.Or(Weight, 100);
         if (weight == 0)
             throw at.Error("the consensus committee has no weight; it must be 1 or more", Weight);
-        return new WrittenNodes(at.At, null, counts, (ulong)weight);
+        return new WrittenNodes(at.At, List: null, counts, (ulong)weight);
     }
 
     private static List<Field<long>> DefineCountFields() =>
@@ -99,7 +100,7 @@ internal sealed record WrittenSelector(
 
     internal bool HasFilter => this is not { Names: null, Role: null, Region: null, Operator: null, Except: [] };
 
-    /// <summary>Equal for the selectors that have the same keys and values, apart from their group.</summary>
+    /// <summary>A key for comparing selectors: equal if they have the same keys and values, apart from their group.</summary>
     internal (string, Role?, string?, string?, int?, string, long?, long?) Content =>
         (Sorted(Names ?? []), Role, Region?.Text, Operator?.Text, Cluster, Sorted(Except), Count, SharePerMillion);
 
@@ -119,13 +120,13 @@ internal static class MembershipFormat
     private const long MaxEpochs = 1_000;
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
-        "The nodes, selected among those that no earlier entry has selected.", true);
+        "The nodes, selected among those that no earlier entry has selected.", isRequired: true);
 
     private static readonly Field<long> Joins = new("joins", Applies.Always, Scalars.Whole(0, MaxEpochs),
         "The first epoch in which they participate; epochs count from 0. Default 0.");
 
     private static readonly Field<long> Leaves = new("leaves-after", Applies.Always, Scalars.Whole(0, MaxEpochs),
-        "The last epoch in which they participate.", "none");
+        "The last epoch in which they participate.", usual: "none");
 
     public static readonly YamlShape<WrittenMembership> Shape = new MappedShape<WrittenMembership, WrittenMembership>(
         new Section<WrittenMembership>("members", [OfKey, Joins, Leaves], Build),
@@ -179,9 +180,16 @@ internal sealed class Placement
     /// <summary>The error message for an unknown region.</summary>
     /// <remarks>Google Cloud names get no suggestion: europe-west3 is Frankfurt, but AWS's eu-west-3 is
     /// Paris.</remarks>
-    public static string UnknownRegion(string region, RttMatrix matrix) =>
-        Regex.IsMatch(region, @"^[a-z]+-[a-z]+[0-9]+(-[a-z])?\z") && matrix.IndexOf("us-east-1") >= 0
-        ? $"'{region}' is a Google Cloud region, but the matrix {matrix.Name} has AWS regions; write an AWS region, "
-            + "such as eu-central-1 for Frankfurt, or give your own table under 'rtt'"
-        : $"region '{region}' is not in the matrix {matrix.Name}; {Suggestions.Allowed(region, matrix.Regions)}";
+    public static string UnknownRegion(string region, RttMatrix matrix)
+    {
+        bool isGoogleName = Regex.IsMatch(region, @"^[a-z]+-[a-z]+[0-9]+(-[a-z])?\z");
+        bool isAwsMatrix = matrix.IndexOf("us-east-1") >= 0;
+        if (isGoogleName && isAwsMatrix)
+        {
+            return $"'{region}' is a Google Cloud region, but the matrix {matrix.Name} has AWS regions; write an AWS "
+                + "region, such as eu-central-1 for Frankfurt, or give your own table under 'rtt'";
+        }
+
+        return $"region '{region}' is not in the matrix {matrix.Name}; {Suggestions.Allowed(region, matrix.Regions)}";
+    }
 }
