@@ -4,8 +4,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Finds the stage at which the lowest unsealed block waits: execution, receipts, verification or the seal.
-/// </summary>
+/// <summary>Finds why the lowest unsealed block is not sealed.</summary>
+/// <remarks>An execution fork or an overdue drain explains everything. Otherwise the block's results are followed as far as they got: execution, the receipts' inclusion in a block, the approval of each chunk, and the seal. In a drain, execution nodes wait at an upgrade's height while the verification nodes upgrade.</remarks>
 internal sealed class SealingBlockers(
     RunSpec spec, NodeConditions nodes, UnsealedWork work, WorkerConditions workers, FinalityBlockers chain)
 {
@@ -72,6 +72,7 @@ internal sealed class SealingBlockers(
         }
     }
 
+    /// <summary>What keeps the lowest unsealed block from its seal at a time.</summary>
     /// <param name="backlog">The blocker of execution, if it is too slow.</param>
     public Blocker At(SimTime at, Blocker? backlog)
     {
@@ -98,19 +99,18 @@ internal sealed class SealingBlockers(
 
     private Blocker AtFurthestStage(Block block, SimTime at)
     {
-        (ExecutionResult Result, int[] By)[] results =
-            [.. Candidates(block, at).OrderByDescending(entry => entry.By.Length)];
-        Blocker[] executed = [.. results.Where(result => result.By.Length >= RequiredExecutors)
-            .Select(entry => AfterExecution(entry.Result, entry.By, at))];
-        if (executed is []) return execution.At(at, block, results is [var best, ..] ? best.By : []);
-        // One result suffices, so the block waits for one that nothing blocks.
+        (ExecutionResult Result, int[] Executors)[] results =
+            [.. Candidates(block, at).OrderByDescending(entry => entry.Executors.Length)];
+        Blocker[] executed = [.. results.Where(result => result.Executors.Length >= RequiredExecutors)
+            .Select(entry => AfterExecution(entry.Result, entry.Executors, at))];
+        if (executed is []) return execution.At(at, block, results is [var best, ..] ? best.Executors : []);
+        // One result suffices, so prefer one that only waits for working nodes (a residual cause).
         return Array.Find(executed, blocker => blocker.Cause.Has(CauseTrait.Residual)) ?? executed[0];
     }
 
-    /// <summary>The results that a node still has and that can be sealed, with the nodes whose receipts count.
-    /// </summary>
-    /// <remarks>A receipt in a block counts for good. Any other needs a node that can send it again.</remarks>
-    private IEnumerable<(ExecutionResult Result, int[] By)> Candidates(Block block, SimTime at) =>
+    /// <summary>The results that a node still has and that can be sealed, with the nodes whose receipts count.</summary>
+    /// <remarks>A receipt in a block counts permanently. Any other needs a node that can send it again.</remarks>
+    private IEnumerable<(ExecutionResult Result, int[] Executors)> Candidates(Block block, SimTime at) =>
         from node in workers.Roster.NodesOf(Role.Execution, block.State)
         let ownResult = workers.ResultOf(node.Index, block.Id)
         where ownResult is not null && work.ExtendsSealed(ownResult)
@@ -120,13 +120,16 @@ internal sealed class SealingBlockers(
         let included = work.Executors(result).Where(node => work.Including(result, node) is not null)
         select (result, available.Union(included).ToArray());
 
+    /// <summary>What keeps a result with enough executors from its seal: its receipts, its approvals, or the leaders.</summary>
     private Blocker AfterExecution(ExecutionResult result, int[] executors, SimTime at)
     {
         Blocker? receipts = MissingReceipts(result, executors, at);
         if (work.Including(result) is not { } including) return receipts!;
         if (!Assignments.ArePossible(result)) return Waiting(StallCause.NotVerified, []);
 
-        int[] idle = work.IdleLeaders(), leaders = idle is [] ? [chain.Final.Proposer.Index] : idle;
+        // Whose requirements count: the recent leaders that sealed nothing, or else the last leader.
+        int[] idle = work.IdleLeaders();
+        int[] leaders = idle is [] ? [chain.Final.Proposer.Index] : idle;
         ApprovalBlockers approvals =
             new(spec, nodes, work, workers, result, executors, leaders, needs.Min(idle, including), at);
         // If chunks have different causes, the first in the order of StallCause is reported: a refusal before an
@@ -142,6 +145,7 @@ internal sealed class SealingBlockers(
         return nodes.Formats.Explain(unsealed, at, leaders, Role.Verification, Role.Consensus);
     }
 
+    /// <summary>Why finalized blocks hold too few receipts for a result; null if they hold enough.</summary>
     private Blocker? MissingReceipts(ExecutionResult result, int[] executors, SimTime at)
     {
         int[] unheard = Array.FindAll(executors, node => work.Including(result, node) is null);
@@ -152,6 +156,7 @@ internal sealed class SealingBlockers(
         return nodes.Formats.Explain(Waiting(StallCause.ReceiptsNotIncluded, []), at, unheard, Role.Consensus);
     }
 
+    /// <summary>The blocker if a live change made all these leaders drop approvals that the result needs; otherwise null.</summary>
     private Blocker? DroppedApprovals(Block including, int[] leaders)
     {
         if (spec.LiveChanges.Count == 0 || leaders is []) return null;

@@ -23,7 +23,7 @@ internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy
     /// <summary>How long the nodes may take to catch up after a fault or a restart.</summary>
     private static readonly SimDuration Aftermath = SimDuration.FromSeconds(30);
 
-    /// <summary>The faults that may delay or drop the messages of a node that is up.</summary>
+    /// <summary>When faults may delay or drop the messages of an online member. A fault that keeps a node offline counts only by the instant of its return, and not at all if the node never returns.</summary>
     private readonly Window[] faults =
     [
         .. spec.LinkFaults.Where(fault => fault.Receivers.Members.ToArray().Any(isMember))
@@ -44,6 +44,7 @@ internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy
     public static ShortTimeouts OfCluster(RunSpec spec, Committee cluster) =>
         new(spec, node => cluster.IndexOf(new NodeId(node)) >= 0, new(() => Stabilization.AmpleClusterTimeout(spec)));
 
+    /// <summary>Forgets the failed views.</summary>
     public void Clear() => failed = 0;
 
     public void Restarted(int node, SimTime at)
@@ -61,6 +62,7 @@ internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy
         bool LeadsWell(NodeId? leader) => leader is { Index: var node } && IsHonest(node);
     }
 
+    /// <summary>Whether enough undisturbed views have failed recently to blame the timeout.</summary>
     public bool AreEvident(View newest, SimTime at) =>
         failed >= Enough && newest.Value - last.Value <= MaxViewsSince && IsUndisturbed(at);
 

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>The blocker of a stall at one time.</summary>
-/// <param name="For">The time since the sample before.</param>
+/// <param name="For">The time that the sample stands for: that since the previous one.</param>
 /// <param name="Repairs">How many steps of repairs operators had taken since the stall began.</param>
 /// <param name="IsPlanned">Whether it is a drain's stop, within the planned window.</param>
 internal readonly record struct StallSample(
@@ -23,19 +23,20 @@ internal static class StallSamples
     public static SimDuration Total(this IEnumerable<StallSample> samples) =>
         new(samples.Sum(sample => sample.For.Nanoseconds));
 
-    /// <summary>The longest cause. One that needed a repair counts even if that repair took longer.</summary>
+    /// <summary>The samples of the cause that lasted longest. A cause that blocked a seal until a repair is chosen even if that repair took longer.</summary>
     public static StallSample[] BehindEndedStall(List<StallSample> all)
     {
         StallSample[] unrepaired = Longest(all.Where(sample => sample.Repairs == 0));
         return unrepaired is [var first, ..] && first.Cause.Has(CauseTrait.BlocksSeal) ? unrepaired : Longest(all);
     }
 
-    /// <summary>The longest cause that has lasted since the latest repair that has had time to work.</summary>
+    /// <summary>For a stall that lasts to the end of the run, the samples of the longest cause that has remained since the latest repair that had time to work.</summary>
     public static StallSample[] BehindOpenStall(List<StallSample> all, NodeConditions nodes, SimTime end)
     {
         foreach (var sinceRepair in all.Where(sample => !IsCausedByRepair(sample))
             .GroupBy(sample => sample.Repairs).Reverse())
         {
+            // The latest cause still holds. Earlier ones count only if their nodes and faults have not recovered.
             StallSample[] lasting = Longest(sinceRepair.GroupBy(sample => sample.Cause)
                 .SelectMany(same => same.Key == sinceRepair.Last().Cause ? same : StillValid(same)));
             StallCause cause = lasting[0].Cause;
@@ -59,12 +60,11 @@ internal static class StallSamples
     public static bool IsCausedByRepair(StallSample sample) => sample.Repairs > 0
         && sample.Cause is not StallCause.Repair && sample.Blocker.Nodes.Any(node => node.IsRestarting);
 
-    /// <summary>The aftermath of a blocker does not count against it, and a drain's planned window does not count at
-    /// all.</summary>
+    /// <summary>The samples of the cause that lasted longest, not counting a drain's planned window. A short residual cause ranks last.</summary>
     private static StallSample[] Longest(IEnumerable<StallSample> samples) => samples.GroupBy(sample => sample.Cause)
         .OrderBy(IsShortResidual).ThenByDescending(UnplannedDuration).FirstOrDefault()?.ToArray() ?? [];
 
-    /// <summary>Such a cause is only the network recovering from an earlier one, so it ranks last.</summary>
+    /// <summary>Whether a cause only says where the chain waits, and is so brief that the network was merely recovering from an earlier one.</summary>
     private static bool IsShortResidual(IGrouping<StallCause, StallSample> samples) =>
         samples.Key.Has(CauseTrait.Residual) && samples.Total() <= Aftermath;
 

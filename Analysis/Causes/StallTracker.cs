@@ -3,8 +3,9 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Samples the blocker while a stage stalls, and attributes each stall to one.</summary>
+/// <summary>Samples what blocks a stage while it stalls, and records each stall as a disruption with one cause.</summary>
 /// <param name="examine">Finds the blocker at a time; null while another stall accounts for this one.</param>
+/// <param name="found">The list to which the stalls are added.</param>
 internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> examine, List<Disruption> found)
 {
     /// <summary>The interval between samples is the stall's age divided by this, and at least a second.</summary>
@@ -27,18 +28,20 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> e
     /// <summary>The blocker at the last sample; null unless the stage stalls.</summary>
     public Blocker? Latest => samples is [.., var last] ? last.Blocker : null;
 
-    /// <inheritdoc cref="Disruption.WasDiagnosed"/>
+    /// <summary>Whether operators diagnosed an outage during the current stall.</summary>
     public bool WasDiagnosed { get; set; }
 
-    /// <inheritdoc cref="SealingBlockers.IsPlanned"/>
+    /// <summary>Tells whether a blocker is a drain's stop of execution, within its planned window.</summary>
     public Func<Blocker, SimTime, bool> IsPlanned { get; init; } = (_, _) => false;
 
+    /// <summary>Handles progress of the stage, which ends any stall.</summary>
     public void Advance(SimTime at, View newest)
     {
         if (samples.Count > 0 && samples.Total() + (at - sampledAt) > StageProgress.Tolerance)
             Add(at, StallSamples.BehindEndedStall(samples));
         samples.Clear();
-        (Since, sampledAt, Due, view, WasDiagnosed, repairs) = (at, at, at + Onset, newest, false, 0);
+        (Since, sampledAt, Due, view) = (at, at, at + Onset, newest);
+        (WasDiagnosed, repairs) = (false, 0);
     }
 
     /// <summary>Notes that an operator takes a step of a repair.</summary>
@@ -58,10 +61,13 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> e
         if (!isHalted && at - Since <= StageProgress.Tolerance) return;
         Sample(at);
         if (samples.Count == 0 || (!isHalted && samples.Total() <= StageProgress.Tolerance)) return;
-        Add(null, StallSamples.BehindOpenStall(samples, nodes, at));
+        Add(until: null, StallSamples.BehindOpenStall(samples, nodes, at));
     }
 
     private static IEnumerable<string> NamesIn(Blocker blocker) => blocker.Nodes.Select(node => node.Name);
+
+    private static int CountRefusals(StallSample sample) =>
+        sample.Blocker.Nodes.Count(node => node.How is NodeStallState.RefusedChunk);
 
     /// <summary>Whether sealing waited longer for one stall of finalization than for all blockers of its own.
     /// </summary>
@@ -73,7 +79,7 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> e
     private void Add(SimTime? until, StallSample[] samples)
     {
         StallCause cause = samples[0].Cause;
-        // A run's first seal needs the whole pipeline to fill.
+        // A brief wait for a run's first seal is no stall, as the whole pipeline has to fill.
         if (stage is StalledStage.Sealing && Since == SimTime.Zero && cause.Has(CauseTrait.Residual)
             && sampledAt - Since < StallSamples.Aftermath) return;
         bool isAftermath = (until is not null && cause.Has(CauseTrait.Residual))
@@ -85,10 +91,10 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> e
         if (!cause.Has(CauseTrait.Accumulates)
             && NamesIn(samples[0].Blocker).Except(NamesIn(usual.First().Blocker)).Any())
             samples = [.. usual];
-        // Failed leaders and refusals accumulate. Other blockers are described as they began, before any repair.
-        Blocker blocker = cause is StallCause.UnavailableLeaders ? samples[^1].Blocker
-            : samples.MaxBy(
-                sample => sample.Blocker.Nodes.Count(node => node.How is NodeStallState.RefusedChunk)).Blocker;
+        // Failed leaders and refusals accumulate, so they need the last or the fullest sample. For other blockers the maximum is a tie, which gives the first sample, from before any repair.
+        Blocker blocker = cause is StallCause.UnavailableLeaders
+            ? samples[^1].Blocker
+            : samples.MaxBy(CountRefusals).Blocker;
         // A fault may have begun the stall, or have come later and sustained it.
         FaultKinds faults = blocker.Faults | samples.GroupBy(sample => sample.Blocker.Faults)
             .MaxBy(StallSamples.Total)!.Key;

@@ -3,12 +3,10 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records the periods in which the throttle keeps a cluster's collections empty while transactions wait.
-/// </summary>
+/// <summary>Records the periods in which a cluster's collections stay empty while transactions wait, because of the throttle: collection nodes shrink their collections when sealing lags.</summary>
 internal sealed class ThrottleStalls(FinalityBlockers chain, List<Disruption> found)
 {
-    /// <summary>The period's empty blocks. Only their own clusters can end it, as others may not be throttled.
-    /// </summary>
+    /// <summary>The empty blocks of the current period. Only their children can end it, as other clusters may not be throttled.</summary>
     private readonly HashSet<BlockId> empty = [];
 
     private Disruption? open;
@@ -21,14 +19,16 @@ internal sealed class ThrottleStalls(FinalityBlockers chain, List<Disruption> fo
         bool isEmpty = payload.Collection.Transactions.Count == 0;
         if (isEmpty && payload.Limit is CollectionLimit.Throttle)
         {
-            open ??= new Disruption(StalledStage.Collection, new Outage(at, null), chain.View.Value,
-                new Blocker(StallCause.Throttle, chain.Final.Height.Next.Value, []), default);
+            open ??= new Disruption(StalledStage.Collection, new Outage(at, Until: null), chain.View.Value,
+                new Blocker(StallCause.Throttle, chain.Final.Height.Next.Value, Nodes: []), Held: default);
             lastThrottled = at;
             empty.Add(block.Id);
         }
         else if (open is not null) Continue(block, isEmpty, at);
     }
 
+    /// <summary>Ends the current period, and records it if it was long enough.</summary>
+    /// <param name="until">The period's end; null if it lasts to the end of the run.</param>
     public void End(SimTime at, SimTime? until)
     {
         if (open is { During.From: var from } && at - from > StageProgress.Tolerance)
@@ -37,7 +37,7 @@ internal sealed class ThrottleStalls(FinalityBlockers chain, List<Disruption> fo
         empty.Clear();
     }
 
-    /// <summary>One leader may lack the waiting transactions, so its empty block does not end the period.</summary>
+    /// <summary>Ends the period if a throttled cluster collects again, or nothing has been throttled for long. An empty block does not end it, as its leader may lack the waiting transactions.</summary>
     private void Continue(Block block, bool isEmpty, SimTime at)
     {
         bool isOfThrottledCluster = empty.Contains(block.ParentId);

@@ -8,7 +8,7 @@ using Kind = FlowSim.Analysis.Measures.TimelineEventKind;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Records a run's <see cref="RecordedTimeline"/>.</summary>
-/// <remarks><see cref="CauseObserver"/> feeds it, so that frequent notices are dispatched only once for both.</remarks>
+/// <remarks>It records each stage's height over time, turns rare notices into events, and derives further events from the finalized blocks (epochs, membership, unusual seals) and from each node's lag. <see cref="CauseObserver"/> feeds it, so that frequent notices are dispatched only once for both.</remarks>
 internal sealed class TimelineRecorder
 {
     /// <summary>A node falls behind at flow-go's sync tolerance, and has caught up at half of that.</summary>
@@ -34,13 +34,13 @@ internal sealed class TimelineRecorder
         if (spec.Protocol is { Governance.Count: > 0 }) refusals = new(spec.Protocol);
         Array.Fill(nodes, new Progress { Membership = Kind.Member });
         foreach (int node in executors) nodes[node].Executes = true;
-        PlannedMembers(0, SimTime.Zero);
+        PlannedMembers(epoch: 0, SimTime.Zero);
         timeline.Views.Add(SimTime.Zero, (long)directory.FirstView.Value);
-        // An observer must not put a question of its own to a user's leader rule.
+        // With a user's leader rule the first leader stays unknown (-1), as an observer must not cause a call of that rule.
         timeline.Leaders.Add(SimTime.Zero, directory.Leaders is null ? LeaderOf(directory.FirstView) : -1);
     }
 
-    /// <inheritdoc cref="RecordedTimeline.Executed"/>
+    /// <summary>The greatest height that two nodes executed, as a seal needs two receipts.</summary>
     public long ExecutedHeight => timeline.Executed.Last;
 
     public bool HasFinalized(int node, Height height) => nodes[node].Finalized >= (long)height.Value;
@@ -114,6 +114,7 @@ internal sealed class TimelineRecorder
         nodes[node].Process?.Add(at, reached);
         Compare(node, at);
         if (reached <= timeline.Executed.Last) return;
+        // A height counts once a second node has executed it, unless there is only one.
         long other = executors.Length == 1 ? reached : 0;
         foreach (int executor in executors) other = Math.Max(other, executor == node ? 0 : nodes[executor].MaxExecuted);
         if (other > timeline.Executed.Last) timeline.Executed.Add(at, Math.Min(reached, other));
@@ -159,6 +160,7 @@ internal sealed class TimelineRecorder
         if (EventOf(notice) is var (kind, value, block)) Add(at, kind, node, value, block);
     }
 
+    /// <summary>The event that a notice becomes; null for none.</summary>
     private static (Kind Kind, long Value, Height Block)? EventOf(Notice notice) => notice switch
     {
         Notice.Started => (Kind.Started, 0, default),
@@ -209,7 +211,7 @@ internal sealed class TimelineRecorder
         return true;
     }
 
-    /// <summary>Compares a node's height with the network's.</summary>
+    /// <summary>Records an event if a node has fallen behind the network's finalized height, or caught up with it.</summary>
     private void Compare(int node, SimTime at)
     {
         ref Progress progress = ref nodes[node];
@@ -224,6 +226,7 @@ internal sealed class TimelineRecorder
         if (!progress.IsBehind) nextScan = Math.Min(nextScan, height + Far);
     }
 
+    /// <summary>In a run without a protocol state, records the switchovers that the plan puts between the last finalized block and this one.</summary>
     private void PlannedEpoch(Block block, SimTime at)
     {
         for (int epoch = 1; epoch < spec.Epochs.Count && spec.Epochs[epoch].FirstView <= block.View; epoch++)
@@ -246,12 +249,13 @@ internal sealed class TimelineRecorder
         if (after.Epochs.Current.Id != before.Epochs.Current.Id) Members(after.Epochs.Current, at);
         foreach (EpochChange change in EpochChanges.Between(before.Epochs, after.Epochs))
         {
-            if (change is EpochChange.Transition) Add(at, Kind.Switchover, 0, epoch, height);
-            else if (change is EpochChange.SetupPhaseStarted) Add(at, Kind.EpochSetUp, 0, epoch + 1, height);
-            else if (change is EpochChange.CommittedPhaseStarted) Add(at, Kind.EpochCommitted, 0, epoch + 1, height);
+            if (change is EpochChange.Transition) Add(at, Kind.Switchover, value: epoch, block: height);
+            if (change is EpochChange.SetupPhaseStarted) Add(at, Kind.EpochSetUp, value: epoch + 1, block: height);
+            if (change is EpochChange.CommittedPhaseStarted)
+                Add(at, Kind.EpochCommitted, value: epoch + 1, block: height);
         }
 
-        if (before.Version != after.Version) Add(at, Kind.ProtocolVersion, 0, (long)after.Version, height);
+        if (before.Version != after.Version) Add(at, Kind.ProtocolVersion, value: (long)after.Version, block: height);
     }
 
     private void PlannedMembers(int epoch, SimTime at) =>
@@ -265,8 +269,9 @@ internal sealed class TimelineRecorder
         for (int node = 0; node < nodes.Length; node++)
         {
             bool isNow = isMember(directory.IdentityOf(new NodeId(node)));
-            if (isNow == nodes[node].Membership is Kind.Member) continue;
-            nodes[node].Membership = isNow ? Kind.Member : at == SimTime.Zero ? Kind.NotYetMember : Kind.NoLongerMember;
+            if (isNow == IsMember(node)) continue;
+            Kind nonMember = at == SimTime.Zero ? Kind.NotYetMember : Kind.NoLongerMember;
+            nodes[node].Membership = isNow ? Kind.Member : nonMember;
             Add(at, nodes[node].Membership, node);
         }
     }

@@ -3,13 +3,13 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records which nodes have dropped messages of any kind, as they could not read their format.</summary>
+/// <summary>Records which nodes have dropped messages because they could not read their format, and decides whether that explains a stall.</summary>
 internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
 {
     /// <summary>When a process first dropped a kind of message from another, for as long as both run.</summary>
     private readonly SortedDictionary<(int Receiver, int Sender, MessageKind Kind), SimTime> firstDrops = [];
 
-    /// <summary>The joiners that have a snapshot. The others wait for an access node, whatever their stage.</summary>
+    /// <summary>The joining nodes that have a snapshot. The others wait for an access node, whichever stage needs them.</summary>
     private readonly HashSet<int> bootstrapped = [];
 
     /// <summary>Whether a node has yet to finalize the newest finalized block.</summary>
@@ -24,8 +24,7 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
             firstDrops.Remove(link);
     }
 
-    /// <summary>Attributes a wait to a message format if the waiting nodes and the roles that they need drop each
-    /// other's messages. Otherwise returns the wait, with the faults between them.</summary>
+    /// <summary>Attributes a wait to a message format if the waiting nodes and the roles that they need drop each other's messages. Otherwise returns the wait itself; one without a node to blame (a residual cause) gets the faults that are active between them.</summary>
     public Blocker Explain(Blocker wait, SimTime at, int[] waiting, params Role[] peers)
     {
         FaultKinds faults = ActiveFaults.Around(spec, at, waiting, peers);
@@ -38,7 +37,8 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
         if (drops is []) return otherwise;
         // A fault that began after the first drop shows that the stage worked in spite of the format.
         FaultKinds earlier = ActiveFaults.Around(spec, drops.Min(drop => drop.Value), waiting, peers);
-        if ((faults & ~earlier) is not FaultKinds.None) return otherwise;
+        bool hasLaterFault = (faults & ~earlier) is not FaultKinds.None;
+        if (hasLaterFault) return otherwise;
 
         // Any other node of a role that drops these messages could have ended the wait too.
         HashSet<(Role, int)> blocked = [.. drops.Select(drop => (RoleOf(drop.Key.Receiver), drop.Key.Sender))];
@@ -51,8 +51,7 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
             && (peers.Contains(RoleOf(peer)) || (spec.Nodes[node].FirstEpoch > 0 && !bootstrapped.Contains(node)));
     }
 
-    /// <summary>Roles that need each other for one stage also exchange messages that only another stage needs.
-    /// </summary>
+    /// <summary>Whether dropping a kind of message can prolong a wait. Roles that need each other for one stage also exchange messages that only another stage needs.</summary>
     private bool CanProlong((int Receiver, int Sender, MessageKind Kind) link, StallCause wait) => link.Kind switch
     {
         // Consensus also needs pending blocks, but the later stages only finalized ones.

@@ -5,6 +5,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Tracks why an execution or verification node does not work on an unsealed block.</summary>
+/// <remarks>In a drain, execution nodes stop at an upgrade's height and wait while the verification nodes upgrade.</remarks>
 internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, UnsealedWork work, TimelineRecorder recorder)
 {
     /// <summary>What has interrupted each node since it last worked on an unsealed block; null for nothing.</summary>
@@ -19,10 +20,10 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
     /// <summary>The heights at which nodes have crashed with their current image.</summary>
     private readonly HashSet<(int Node, Height Height)> crashes = [];
 
-    /// <summary>By node; null unless it is a running execution node.</summary>
+    /// <summary>Each node's live status; null unless it is a running execution node.</summary>
     public IExecutorStatus?[] Executors { get; } = new IExecutorStatus?[spec.Nodes.Count];
 
-    /// <summary>By node; null unless it is a running verification node.</summary>
+    /// <summary>Each node's live status; null unless it is a running verification node.</summary>
     public IVerifierStatus?[] Verifiers { get; } = new IVerifierStatus?[spec.Nodes.Count];
 
     /// <summary>Where a drain is to stop; null once it is cancelled.</summary>
@@ -80,8 +81,10 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
     {
         if (crashes.Contains((node, block))) return NodeStallState.CrashedOnChunk;
         if (drained.TryGetValue(node, out Height stop) && block >= stop)
+            // A stop at a height that the drain has since left is only the operator's doing.
             return stop == DrainsAt ? NodeStallState.Outdated : NodeStallState.StoppedByOperator;
-        if (assigning is not null && block >= StopFlagOf(node)) return NodeStallState.Outdated;
+        bool isVerifier = assigning is not null;
+        if (isVerifier && block >= StopFlagOf(node)) return NodeStallState.Outdated;
         if (interruptions[node] is null) return null;
         if (outdated.TryGetValue(node, out string? image) && image == nodes.ImageOf(node))
             return NodeStallState.Outdated;
@@ -97,7 +100,7 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
     private Height? StopFlagOf(int node) =>
         spec.Upgrade?.Strategy.VerifierStop(nodes.ImageOf(node) == spec.Upgrade.FirstOf(node).Name);
 
-    /// <summary>Every node learns of a block a moment after the first, which is no catching up.</summary>
+    /// <summary>Whether a node has yet to reach a height. A lag of one block does not count, as every node learns of a block a moment after the first.</summary>
     private bool IsBelow(int node, Height needed) => recorder.LagOf(node) > 1
         && (!recorder.HasFinalized(node, needed) || Executors[node]?.NextBlock?.Height < needed);
 }

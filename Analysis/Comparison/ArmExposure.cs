@@ -12,13 +12,13 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Starts">The starts that are known to be exposed.</param>
 internal sealed record KindExposure(CaseKind Kind, KindRate Risk, int DivergedNodes, int Starts);
 
-/// <summary>The execution nodes that diverge per upgrade in one arm, split into exposure and risk where that holds.
-/// </summary>
+/// <summary>How many execution nodes diverge per upgrade in one arm (a strategy or parameter set under comparison).</summary>
+/// <remarks>A start is exposed if the node then executes blocks under the wrong rules, or with a cold bug: one that strikes only young processes. Where exposure ends by itself, the diverged nodes split into two factors: the exposed starts, and the risk that one diverges. Only starts in the observation window count.</remarks>
 /// <param name="Nodes">The number of execution nodes.</param>
 /// <param name="Diverged">Diverged execution nodes per upgrade.</param>
 internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Diverged)
 {
-    /// <summary>The share of the exposure that the window may miss unremarked.</summary>
+    /// <summary>The share of the exposure that the window may miss without a caveat.</summary>
     /// <remarks>A convention, so that a few late starts do not put a caveat on a rate that they hardly move.</remarks>
     private const double NegligibleTail = 0.1;
 
@@ -43,7 +43,7 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
     /// <summary>Whether starts outside the window are exposed too, although exposure ends by itself.</summary>
     public bool OutlastsWindow { get; private init; }
 
-    /// <summary>Whether nodes wait for the new image until even their oldest backups have no old block left.</summary>
+    /// <summary>Whether the planned pause at the upgrade height is longer than the age of the oldest backup, so that no backup with old blocks remains after it.</summary>
     public bool PauseOutlastsBackups { get; private init; }
 
     /// <summary>Whether the diverged nodes are the product of exposed starts and their risk.</summary>
@@ -72,7 +72,7 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
         { IsZero = isZero, HasOutdatedNodes = hasOutdatedNodes };
         if (rule.EndsByItself && hasOutdatedNodes) return whole;
         WindowedCase[] exposed = [.. counted.SelectMany(run => run.Exposed)];
-        // Starts that are only due give no risk.
+        // Starts that were still to come when the run ended give no risk.
         bool hasRisk = counted.Any(run => run.ExposedStarts > 0);
         UpgradeSpec? upgrade = arm.Plans.FirstOrDefault()?.Upgrade;
         SimDuration? oldestBackup = arm.Plans.Select(OldestBackup).FirstOrDefault();
@@ -81,22 +81,25 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
             Starts = Mean(ExposureMetrics.Starts),
             Risk = hasRisk ? RiskOf(exposed) : null,
             Kinds = hasRisk ? KindsOf(exposed, counted, rule) : [],
-            HasOtherExposure = rule.Source is ExposureSource.ColdBug && (hasOutdatedNodes
-                || counted.Any(run =>
-                    run.Cases.Any(windowed => windowed.IsCounted && rule.RunsNewImageOnOldBlocks(windowed.Case)))),
+            HasOtherExposure = rule.Source is ExposureSource.ColdBug
+                && (hasOutdatedNodes || counted.Any(run => run.Cases.Any(RunsNewImageOnOldBlocks))),
             OutlastsWindow = rule.EndsByItself && (MissesStarts(exposed) || MissesRestores(runs, oldestBackup, window)),
             PauseOutlastsBackups = upgrade?.Strategy is HeightCoordinatedUpgrade
                 && runs[0].PlannedPause >= oldestBackup?.TotalSeconds,
             Sample = rule.EndsByItself ? RiskSample.Of(arm, runs, counted) : null,
         };
 
-        Estimate? Mean(MetricDefinition metric) => UpgradeCounts.Mean(
-            [
-                .. counted.Select(run => UpgradeCounts.Count(run, metric, nodes, isZero))
-                    .OfType<(CensoredValue Count, double Worst)>()
-                    .Select(run => (run.Count, ExposableNodes.Limited(run.Count.Value, run.Worst, role.Exposable))),
-            ],
-            metric, role.Exposable ?? nodes, isZero);
+        bool RunsNewImageOnOldBlocks(WindowedCase windowed) =>
+            windowed.IsCounted && rule.RunsNewImageOnOldBlocks(windowed.Case);
+
+        Estimate? Mean(MetricDefinition metric)
+        {
+            (CensoredValue, double)[] countsWithWorst = [.. counted
+                .Select(run => UpgradeCounts.Count(run, metric, nodes, isZero))
+                .OfType<(CensoredValue Count, double Worst)>()
+                .Select(run => (run.Count, ExposableNodes.Limited(run.Count.Value, run.Worst, role.Exposable)))];
+            return UpgradeCounts.Mean(countsWithWorst, metric, role.Exposable ?? nodes, isZero);
+        }
     }
 
     private static KindRate? RiskOf(WindowedCase[] exposed) =>

@@ -20,15 +20,15 @@ internal sealed record ArmRecovery(
     public CensoredValue MeanDowntime => Mean(Downtime);
 
     /// <summary>Summarizes the recoveries in the runs; null without a runbook.</summary>
-    public static ArmRecovery? Of(IReadOnlyList<Measurement> runs) =>
-        runs.Count == 0 || runs.Any(run => run[RecoveryMetrics.Outages.Name] is null) ? null : new(
-            [
-                .. runs.Where(run => run[RecoveryMetrics.Outages.Name] > 0)
-                    .Select(run => run.Find(RecoveryMetrics.OutageTime.Name)!.Value),
-            ],
-            [.. runs.Select(run => DivergenceMetrics.DowntimeOf(run)!.Value)],
-            Sum(runs, RecoveryMetrics.RepairedNodes), Sum(runs, RecoveryMetrics.Sporks),
-            Sum(runs, RecoveryMetrics.CalledOff));
+    public static ArmRecovery? Of(IReadOnlyList<Measurement> runs)
+    {
+        if (runs.Count == 0 || runs.Any(run => run[RecoveryMetrics.Outages.Name] is null)) return null;
+        CensoredValue[] outages = [.. runs.Where(run => run[RecoveryMetrics.Outages.Name] > 0)
+            .Select(run => run.Find(RecoveryMetrics.OutageTime.Name)!.Value)];
+        CensoredValue[] downtime = [.. runs.Select(run => DivergenceMetrics.DowntimeOf(run)!.Value)];
+        return new ArmRecovery(outages, downtime, Sum(runs, RecoveryMetrics.RepairedNodes),
+            Sum(runs, RecoveryMetrics.Sporks), Sum(runs, RecoveryMetrics.CalledOff));
+    }
 
     private static int Sum(IReadOnlyList<Measurement> runs, MetricDefinition metric) =>
         (int)runs.Sum(run => run[metric.Name] ?? 0);

@@ -16,12 +16,12 @@ internal sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int
     /// <summary>The inputs of the runs. Without them, no rate is reported as zero by construction.</summary>
     public IReadOnlyList<RunSpec> Plans { get; init; } = [];
 
-    /// <summary>What the formula for an exposed start's risk needs; null where that formula does not hold.</summary>
+    /// <summary>The release's share of changed chunks and the chain's load, from which the risk of a start under the wrong rules is calculated; null where that formula does not apply.</summary>
     internal RealChange? Change { get; init; }
 
-    /// <summary>The name without the condition.</summary>
+    /// <summary>The arm's name without the condition that its scenario ran under.</summary>
     internal string OwnName { get => field ?? Name; init; }
 
-    /// <summary>Its cell of a sweep; empty without one.</summary>
+    /// <summary>The label of the arm's point in a sweep; empty without a sweep.</summary>
     internal string Cell { get; init; } = "";
 }

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The verdict on an expectation or a limit, in order of severity. Only <see cref="Met"/> passes.</summary>
+/// <summary>The verdict on a bound (an expectation or a limit), in order of severity. Only <see cref="Met"/> passes.</summary>
 internal enum BoundVerdict : byte
 {
     Met,
@@ -16,13 +16,17 @@ internal enum UnknownCause : byte
 {
     /// <summary>The bound limits only the better side of a change, or has a percentage with two meanings.</summary>
     Ambiguous,
+
+    /// <summary>A run violated an invariant, and so has no values.</summary>
     Violation,
+
+    /// <summary>Two blocks of one height were finalized.</summary>
     Fork,
 
     /// <summary>The reference set has no run with any of the set's seeds.</summary>
     NoReference,
 
-    /// <summary>The set cancels the condition, or is not exposed to what the metric tests.</summary>
+    /// <summary>The set overrides what the condition changes, or is not exposed to what the metric tests.</summary>
     Untested,
 
     /// <summary>The run's record lacks the metric, or a part of what it counts.</summary>
@@ -67,7 +71,7 @@ internal enum UnknownCause : byte
     WideInterval,
 }
 
-/// <summary>What one run, or its pair with the reference set, gives a bound.</summary>
+/// <summary>The value that a bound judges in one run, or the change in one pair of runs.</summary>
 /// <param name="Value">Null if nothing was measured.</param>
 /// <param name="Cause">Why the value is absent, partial or censored; null if it is exact.</param>
 internal sealed record BoundValue(CensoredValue? Value, UnknownCause? Cause = null)
@@ -75,10 +79,10 @@ internal sealed record BoundValue(CensoredValue? Value, UnknownCause? Cause = nu
     /// <summary>A value that may be anything.</summary>
     private static readonly CensoredValue Any = new(0, CensoringKind.InPart);
 
-    /// <summary>Beyond every limit, but finite, so that medians and differences are numbers.</summary>
+    /// <summary>The latency of a transaction that is never sealed: beyond every limit, but finite, so that medians and differences are numbers.</summary>
     public static readonly CensoredValue Endless = new(float.MaxValue, CensoringKind.AtLeast);
 
-    /// <summary>What the true value may be.</summary>
+    /// <summary>The range in which the true value lies. It is wider than <see cref="Value"/> if something is unknown.</summary>
     public CensoredValue Range { get; init; } = Value ?? Any;
 
     /// <summary>Whether an estimate from <see cref="Value"/> alone would overlook what is unknown.</summary>
@@ -92,10 +96,10 @@ internal sealed record BoundValue(CensoredValue? Value, UnknownCause? Cause = nu
 /// <param name="Run">Null if the run violated an invariant.</param>
 internal sealed record RunCheck(RunKey Key, Measurement? Run, BoundValue Found, BoundVerdict Verdict)
 {
-    /// <summary>The period that decided instead of the written metric; null for none.</summary>
+    /// <summary>The period of a disturbed run whose value gave the verdict; null if the metric was judged as written.</summary>
     public Period? Period { get; init; }
 
-    /// <summary>Whether it counts against its set. A run without a case leaves a rate to the others.</summary>
+    /// <summary>Whether the run counts against its set. A run in which a rate has no case (its denominator is 0) does not.</summary>
     public bool Fails => Verdict is not BoundVerdict.Met && Found.Cause is not UnknownCause.NoCase;
 
     /// <summary>Whether it has not missed the bound so far, but its rollout is unfinished.</summary>
@@ -114,16 +118,16 @@ internal sealed record SetCheck(SetLimit Bound, string Set, string Condition, IR
     /// <summary>Why the verdict is unknown; otherwise null.</summary>
     public UnknownCause? Cause { get; init; }
 
-    /// <summary>Whether it is untested because the set, or its reference, cancels the condition or variant.</summary>
+    /// <summary>Whether the bound is untested because the set, or its reference, overrides what the condition or variant changes.</summary>
     public bool IsCancelled { get; init; }
 
-    /// <summary>The period that decided instead of the written metric; null for none.</summary>
+    /// <summary>The period of disturbed runs whose value gave the verdict; null if the metric was judged as written.</summary>
     public Period? Period { get => field ?? WorstRun?.Period; init; }
 
     /// <summary>The statistic that was judged; null if there is none, or each run was judged.</summary>
     public Estimate? Estimate { get; init; }
 
-    /// <summary>The runs for which the set does not meet the bound; none if it does.</summary>
+    /// <summary>The runs for which the set does not meet the bound: those that fail or, if no single one does, all. Empty if the bound is met.</summary>
     public IReadOnlyList<RunCheck> Failing
     {
         get

@@ -5,15 +5,17 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Judges every expectation and limit, for all commands and charts: met, missed or unknown.</summary>
-/// <remarks>A bound is met only if it holds for every value that the runs leave possible. This type has all exceptions
-/// to that rule.</remarks>
+/// <remarks>
+/// <para>A bound is an expectation or a limit. It is met only if it holds for every value that the runs leave possible. This type has all exceptions to that rule.</para>
+/// <para>In a disturbed run, a latency is judged in several periods, and the most severe verdict counts. For each, <see cref="ValueOf"/> reads a run's value or why it is unknown. With <c>than</c>, the value is the change from the reference set's run with the same seed. A set's verdict then follows from every run, or from a <see cref="BoundStatistic"/>.</para>
+/// </remarks>
 /// <param name="IsExpectation">An expectation judges each run, or the typical paired change. A limit judges a
 /// confidence interval.</param>
 internal sealed record BoundJudge(bool IsExpectation)
 {
     public static readonly BoundJudge OfLimits = new(IsExpectation: false);
 
-    /// <summary>Whether a count of events is taken as of a halt, after which no more follow.</summary>
+    /// <summary>Whether the scenario allows halts. A count of events up to a halt is then exact, as no more follow.</summary>
     public bool MayHalt { get; init; }
 
     /// <summary>Judges one run, or one pair.</summary>
@@ -24,10 +26,12 @@ internal sealed record BoundJudge(bool IsExpectation)
         Period[] periods = BoundPeriods.Choose(bound.Limit, run is null ? [] : [run],
             reference is null ? [] : [reference]);
         if (periods is []) return JudgeAsNamed(bound, key, run, reference);
-        return periods.Select(period =>
-                JudgeAsNamed(bound.In(period), key, AddStandIns(run), AddStandIns(reference)) with { Period = period })
-            .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Found.Value?.Value))! with
-        { Run = run };
+        RunCheck mostSevere = periods.Select(JudgeIn)
+            .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Found.Value?.Value))!;
+        return mostSevere with { Run = run };
+
+        RunCheck JudgeIn(Period period) =>
+            JudgeAsNamed(bound.In(period), key, AddStandIns(run), AddStandIns(reference)) with { Period = period };
 
         Measurement? AddStandIns(Measurement? given) => given is null ? null : bound.Limit.AddStandIns(given);
     }
@@ -41,16 +45,18 @@ internal sealed record BoundJudge(bool IsExpectation)
         Period[] periods = AppliesToEachRun(bound) ? [] : BoundPeriods.Choose(bound.Limit, runs, references);
         if (periods is []) return JudgeAsNamed(bound, set, variant);
         VariantRuns completed = variant with { Runs = [.. runs.Concat(references).Select(bound.Limit.AddStandIns)] };
-        return periods.Select(period => JudgeAsNamed(bound.In(period), set, completed) with { Period = period })
-            .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Estimate?.Value))! with
-        { Bound = bound };
+        SetCheck mostSevere = periods
+            .Select(period => JudgeAsNamed(bound.In(period), set, completed) with { Period = period })
+            .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Estimate?.Value))!;
+        return mostSevere with { Bound = bound };
     }
 
     private bool AppliesToEachRun(SetLimit bound) => IsExpectation && bound.Than is null;
 
     private RunCheck JudgeAsNamed(SetLimit bound, RunKey key, Measurement? run, Measurement? reference)
     {
-        if (bound.Warnings is not []) return new(key, run, new(null, UnknownCause.Ambiguous), BoundVerdict.Unknown);
+        if (bound.Warnings is not [])
+            return new RunCheck(key, run, new BoundValue(Value: null, UnknownCause.Ambiguous), BoundVerdict.Unknown);
         BoundValue found = ValueOf(bound, run);
         if (bound.Than is not null)
         {
@@ -84,7 +90,7 @@ internal sealed record BoundJudge(bool IsExpectation)
             check = check with { Cause = OfInterval(check) };
         if (!IsExpectation && HasShortTail(check, estimate))
             check = check with { Verdict = BoundVerdict.Unknown, Cause = UnknownCause.ShortTail };
-        // The measured runs alone could look as if they settled it.
+        // An estimate from the measured runs alone could look as if it settled an unknown verdict, so it is left out.
         bool misleads = check.Verdict is BoundVerdict.Unknown && statistic.IsPartial;
         return misleads ? check : check with { Estimate = estimate };
     }
@@ -102,7 +108,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         };
     }
 
-    /// <summary>Whether no number of seeds could confirm an upper limit with runs of this length.</summary>
+    /// <summary>Whether longer runs could raise a high quantile above its upper limit, so that no number of seeds could confirm the limit.</summary>
     private static bool HasShortTail(SetCheck check, Estimate estimate)
     {
         if (check.Verdict is not BoundVerdict.Met && check.Cause is not UnknownCause.WideInterval) return false;
@@ -111,7 +117,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         return ShortTail.Of(metric, runs)?.MayExceed(estimate.Value, max) is true;
     }
 
-    /// <summary>Any percentage of 0 is 0, so no rise is allowed. A rise has no size in percent.</summary>
+    /// <summary>Judges a percentage of a reference that is 0 as an absolute bound. Any percentage of 0 is 0, so a positive maximum allows no rise, and a positive minimum needs any rise at all.</summary>
     private SetCheck AgainstZero(SetCheck check, VariantRuns variant)
     {
         Limit limit = check.Bound.Limit;
@@ -125,7 +131,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (AppliesToEachRun(bound))
             return [.. variant.RunsOf(set).Select(entry => Judge(bound, entry.Key, entry.Run))];
         if (bound.Than is null)
-            return [.. variant.RunsOf(set).Select(entry => JudgeAsNamed(bound, entry.Key, entry.Run, null))];
+            return [.. variant.RunsOf(set).Select(entry => JudgeAsNamed(bound, entry.Key, entry.Run, reference: null))];
         var references = variant.RunsOf(bound.ReferenceOf(set)!)
             .ToDictionary(entry => entry.Key.Seed, entry => entry.Run);
         return [.. variant.RunsOf(set).Where(entry => references.ContainsKey(entry.Key.Seed))
@@ -146,6 +152,7 @@ internal sealed record BoundJudge(bool IsExpectation)
             return BoundVerdict.Unknown;
 
         BoundVerdict verdict = check.Bound.Limit.VerdictOn(low, high);
+        // No interval can confirm a mean of zero, so a limit of no failures is met if no run had one.
         if (verdict is BoundVerdict.Unknown && !IsExpectation && statistic.IsUnbrokenZero) verdict = BoundVerdict.Met;
         bool isUnconfirmed = statistic.OmitsRuns || check.Runs.Any(run =>
             run.Found.Cause is UnknownCause.Violation or UnknownCause.UnfinishedRollout
@@ -158,7 +165,7 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     private UnknownCause CauseOf(SetCheck check)
     {
-        // UnknownCause lists the causes by precedence. A run without a case leaves a rate to those that have one.
+        // UnknownCause lists the causes by precedence. A run without a case of a rate is no cause if another has one.
         UnknownCause? cause = check.Failing.Where(run => run.Verdict is BoundVerdict.Unknown)
             .Min(run => run.Found.Cause);
         bool hasCase = check.Runs.Any(run => run.Found.Cause is not UnknownCause.NoCase);
@@ -175,6 +182,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     private static bool HasUnjudgedSchedule(Measurement run) =>
         run.Halted is null && ScheduleDrift.IsStored(run) && run[ScheduleDrift.Drift.Name] is null;
 
+    /// <summary>A run's value of the bound's metric, with the range that it may have and the reason if it is not exact.</summary>
     private BoundValue ValueOf(SetLimit bound, Measurement? run)
     {
         if (run is null) return new BoundValue(null, UnknownCause.Violation);
@@ -185,14 +193,15 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (RateMetrics.Has(metric.Name) && run.Counts?.GetValueOrDefault(metric.Name).Total is 0)
             return new BoundValue(null, UnknownCause.NoCase);
 
-        if (bound.Limit.IsOnSymptoms() && Symptoms.MayHaveMore(run))
-            return new BoundValue(value, UnknownCause.NotStored)
-            { Range = value with { Censoring = CensoringKind.AtLeast } };
-        if (bound.Limit.IsOnSymptoms() && HasUnjudgedSchedule(run))
+        if (bound.Limit.IsOnSymptoms())
         {
-            return IsExpectation ? new BoundValue(value) { IsAsObserved = true }
-                : new BoundValue(value, UnknownCause.UnjudgedSchedule)
-                { Range = value with { Censoring = CensoringKind.AtLeast } };
+            CensoredValue orMore = value with { Censoring = CensoringKind.AtLeast };
+            if (Symptoms.MayHaveMore(run)) return new BoundValue(value, UnknownCause.NotStored) { Range = orMore };
+            if (HasUnjudgedSchedule(run))
+            {
+                if (IsExpectation) return new BoundValue(value) { IsAsObserved = true };
+                return new BoundValue(value, UnknownCause.UnjudgedSchedule) { Range = orMore };
+            }
         }
 
         if (run.HasOlderBackups && OlderBackups.Understate(metric, run))
@@ -207,17 +216,15 @@ internal sealed record BoundJudge(bool IsExpectation)
         return new BoundValue(value, Hiding(metric, run) ?? UnknownCause.Censored);
     }
 
-    /// <summary>A wait that never ends exceeds every maximum, however young it was when the run ended. But a loss must
-    /// not help a run, or a median, to reach a minimum.</summary>
+    /// <summary>Whether a wait that never ends counts as endless. It exceeds every maximum, however young it was when the run ended. But a lost transaction must not help a run, or a median, to reach a minimum.</summary>
     private bool MustMiss(SetLimit bound) =>
         bound.Limit.Max is not null && (bound.Limit.Min is null || AppliesToEachRun(bound));
 
-    /// <summary>An expectation on single runs takes an upgrade's counts as they were observed, unless a halt that
-    /// it does not allow cut them short. A statistic must allow for any halt, or a set would gain by halting.</summary>
+    /// <summary>A run's value, marked as a bound if a halt censors it. An expectation on single runs takes an upgrade's counts as they were observed, unless a halt that it does not allow cut them short. A statistic must allow for any halt, or a set would gain by halting.</summary>
     private CensoredValue? Read(SetLimit bound, Measurement run)
     {
         Limit limit = bound.Limit;
-        // A halt that the scenario's own steps repair is its subject.
+        // A halt that the scenario's own steps repair is what it studies, and cuts nothing short.
         bool isCutShort = !MayHalt && CensoredValues.IsHalted(run)
             && (Harm.EndsHalted(run) || run.Health?.Repairs is null or []);
         if (AppliesToEachRun(bound) && !isCutShort) return limit.ValueOf(run);

@@ -4,15 +4,17 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The periods in which a bound judges disturbed runs, so that no healthy time can make it pass.</summary>
+/// <summary>Chooses the periods of disturbed runs in which a bound is judged, so that healthy time cannot dilute a bad value until it passes.</summary>
 internal static class BoundPeriods
 {
     /// <summary>The periods that replace a limit's metric; none if that is judged as it is written.</summary>
     /// <param name="references">The runs that <c>than</c> names; none without it.</param>
     public static Period[] Choose(Limit limit, Measurement[] runs, Measurement[] references)
     {
-        if (UnequalDisturbances.FindReplacement(limit.Metric) is not null)
+        bool growsWithDisturbedTime = UnequalDisturbances.FindReplacement(limit.Metric) is not null;
+        if (growsWithDisturbedTime)
         {
+            // Only the worst two minutes are comparable between sets that are disturbed for different times.
             bool isDiluted = UnequalDisturbances.Differ(DisturbedTime.Of(runs), DisturbedTime.Of(references));
             return isDiluted ? [Period.Worst] : [];
         }
@@ -21,7 +23,7 @@ internal static class BoundPeriods
         Measurement[] all = [.. runs, .. references];
         // What time compression hides stays unknown, although the time after the disturbance is measured.
         if (Array.Exists(all, run => run.Biased.Unmeasured.Contains(limit.Metric.Name))) return [];
-        // A stored study keeps the verdict on the whole run that it had.
+        // Records of earlier releases lack the worst period, and keep the verdict on the whole run that they had.
         if (Array.Exists(all, run => run.Lacks(NotStored.WorstPeriod))) return [];
         return Array.Exists(all, run => run.IsDisturbed) ? PeriodMetrics.OfBounds : [];
     }
@@ -31,7 +33,8 @@ internal static class BoundPeriods
 
     public static SetLimit In(this SetLimit bound, Period period) => bound with { Limit = bound.Limit.In(period) };
 
-    /// <summary>Gives a run a value in both periods of a limit, so that none fails for lack of samples.</summary>
+    /// <summary>Gives a run a value in both periods that a bound judges, so that none fails for lack of samples.</summary>
+    /// <remarks>The period after is taken from the last two minutes of a run that does not settle, or else from its own value, or else from the whole run. A missing worst period copies that.</remarks>
     public static Measurement AddStandIns(this Limit limit, Measurement run)
     {
         string plain = PeriodMetrics.Plain(limit.Metric.Name);

@@ -14,15 +14,12 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
     private readonly MetricDefinition metric = check.Bound.Limit.Metric;
 
     /// <summary>The estimate from the runs that have a value; null without any.</summary>
-    public Estimate? Measured => field ??= IsMean && bound.IsRelative ? RelativeMean()
-        : metric.IsWindowMetric ? OfWindow()
-        : EndlessQuantiles.Marked(Typical([.. check.Runs.Select(run => run.Found.Value).OfType<CensoredValue>()]),
-            check.Runs.Select(run => run.Run).OfType<Measurement>(), metric.Name);
+    public Estimate? Measured => field ??= EstimateFromMeasuredRuns();
 
     /// <summary>Whether <see cref="Measured"/> overlooks what some run left unknown.</summary>
     public bool IsPartial => check.Runs.Any(run => run.Found.IsPartial && !IsCovered(run.Found.Cause));
 
-    /// <summary>Whether the ranges cannot allow for that, since a single run can move a mean anywhere.</summary>
+    /// <summary>Whether a mean lacks some runs. No wider range can allow for them, since a single run can move a mean anywhere.</summary>
     public bool OmitsRuns => IsMean && IsPartial;
 
     /// <summary>The confidence interval, widened by the runs without a value; null with too few seeds.</summary>
@@ -62,11 +59,13 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
     public bool IsCancelled =>
         variant.Runs.Any(run => run.EscapesVariant && (run.Key.Set == check.Set || run.Key.Set == Than));
 
+    /// <summary>Whether the set or its reference is not exposed to what the metric tests.</summary>
     public bool IsUntested => ((SetSample?[])[Own, Reference]).OfType<SetSample>()
         .Any(set => set.Escapes(metric) || (bound.Than is not null && TimedRejoins.IsUnranked(set, metric)));
 
     private bool IsMean => metric.CountsCases || metric.IsWindowMetric;
 
+    /// <summary>The estimate in which each run counts with the whole range that its value may have.</summary>
     private Estimate? Widened
     {
         get
@@ -124,17 +123,25 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
 
     private static SetSample[] Grouped(Measurement[] runs) => runs is [] ? [] : SetSample.Group(runs);
 
-    /// <summary>A ratio of sums needs no ratio from each run.</summary>
+    /// <summary>Whether a run lacks only its own ratio, which a ratio of sums does not need.</summary>
     private bool IsCovered(UnknownCause? cause) => IsMean && cause is UnknownCause.NoCase or UnknownCause.ZeroReference;
 
     private double MedianOf(Func<CensoredValue, double> end) =>
         Median.Compute([.. check.Runs.Select(run => end(run.Found.Range))], metric.Unit)!.Value;
 
+    private Estimate? EstimateFromMeasuredRuns()
+    {
+        if (IsMean && bound.IsRelative) return RelativeMean();
+        if (metric.IsWindowMetric) return OfWindow();
+        Estimate? typical = Typical([.. check.Runs.Select(run => run.Found.Value).OfType<CensoredValue>()]);
+        return EndlessQuantiles.Marked(typical, check.Runs.Select(run => run.Run).OfType<Measurement>(), metric.Name);
+    }
+
     private Estimate? OfWindow()
     {
         if (Own is null) return null;
         if (bound.Than is null) return SetEstimate.Of(Own, metric).Estimate;
-        return Reference is null ? null : Differences.Of(Own, Reference, 0, metric, null).Typical;
+        return Reference is null ? null : Differences.Of(Own, Reference, common: 0, metric, margin: null).Typical;
     }
 
     /// <summary>The mean difference as a share of the reference's mean, as for a relative margin.</summary>
@@ -154,8 +161,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
         };
     }
 
-    /// <summary>The mean's interval allows for a failure that the sample missed, as a t interval has zero width without
-    /// failures.</summary>
+    /// <summary>The median, or the mean of a failure count. The mean's interval allows for a failure that the sample missed, as a t interval has zero width without failures.</summary>
     private Estimate? Typical(CensoredValue[] values)
     {
         if (isAbsolute) values = [.. values.Select(value => value.Magnitude)];

@@ -5,8 +5,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The real chunks that a case has under the wrong rules, and the chance that those change any of them.
-/// </summary>
+/// <summary>The calculated risk of one case, such as a restart: how many chunks the node executes under the wrong rules in real terms, and the chance that at least one of them gets an incorrect result.</summary>
 internal readonly record struct CaseRisk(double Chunks, double Chance)
 {
     /// <summary>The mean chance of the counted cases; null without any. An unknown one makes it a lower bound.
@@ -21,6 +20,7 @@ internal readonly record struct CaseRisk(double Chunks, double Chance)
 }
 
 /// <summary>Calculates the risk of a run's cases from the chunks of their processes.</summary>
+/// <remarks>A case's exposure is the period in which its node uses the wrong rules. The chunks that its processes worked on then are scaled to all blocks at risk, and to real time.</remarks>
 internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rule, OlderBackups? backups)
 {
     private readonly ILookup<DivergenceCase?, ProcessStart> processes = ByCase(run);
@@ -30,16 +30,16 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
     {
         DivergenceCase start = windowed.Case;
         if (start.WasDiverged || start.Role is not (Role.Execution or Role.Verification)) return null;
-        // Around the height, a verification node's chunks stand for no fixed number of real ones.
+        // A compressed run simulates the blocks around the upgrade height in real time, so a verifier's chunks stand for no fixed number of real ones.
         if (start is { Role: Role.Verification, Exposure: not null } && plan?.Upgrade?.RealTime is not null)
             return null;
-        if (start.Exposure is null) return IsUnknown(windowed) ? null : new CaseRisk(0, 0);
+        if (start.Exposure is null) return IsUnknown(windowed) ? null : new CaseRisk(Chunks: 0, Chance: 0);
 
         ProcessStart[] starts = [.. processes[start]];
         if (starts is []) return null;
         long processed = starts.Sum(process => process.ExposedBlocks);
         double scale = (double)BlocksAtRisk(windowed, processed) / processed;
-        if (scale == 0) return new CaseRisk(0, 0);
+        if (scale == 0) return new CaseRisk(Chunks: 0, Chance: 0);
         double chunks = starts.Sum(process => process.ExposedChunks) * (run.Clock?.Factor ?? 1);
         double logOfNone = starts.Sum(process => Sensitivity.LogOfNone(process.ManifestChance));
         return new CaseRisk(Math.Round(scale * chunks), Sensitivity.OfAny(scale * logOfNone));
@@ -62,13 +62,17 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
             nodeCase.BeganAt.TotalSeconds <= started && !(nodeCase.Exposure!.Value.Until?.TotalSeconds <= started))
         ?? exposed.FirstOrDefault(nodeCase => nodeCase.BeganAt.TotalSeconds > started);
 
-    /// <summary>Whether a case without an exposure had yet to show one, or got a diverged state from elsewhere.
-    /// </summary>
-    private bool IsUnknown(WindowedCase windowed) => (rule.EndsByItself && windowed.Case.Divergence is not null)
-        || (windowed.Case is { ObservedAt: null, EndedAt: null } && windowed.Case.Group?.IsStateOld is not false);
+    /// <summary>Whether the risk of a case without exposure is unknown rather than 0.</summary>
+    private bool IsUnknown(WindowedCase windowed)
+    {
+        DivergenceCase nodeCase = windowed.Case;
+        bool gotDivergedStateElsewhere = rule.EndsByItself && nodeCase.Divergence is not null;
+        bool mayYetBeExposed =
+            nodeCase is { ObservedAt: null, EndedAt: null } && nodeCase.Group?.IsStateOld is not false;
+        return gotDivergedStateElsewhere || mayYetBeExposed;
+    }
 
-    /// <summary>A node that diverges exits before the last old block. Those that it skips still count, or the risk
-    /// would depend on the outcome. Blocks that it had executed with the same image before do not.</summary>
+    /// <summary>The blocks at which a case could diverge. A node that diverges exits before the last old block. Those that it skips still count, or the risk would depend on the outcome. Blocks that it had executed with the same image before do not.</summary>
     private long BlocksAtRisk(WindowedCase windowed, long processed)
     {
         if (!rule.Replays(windowed.Case) || RiskSample.BlocksBehind(windowed.Case, run) is not { } behind)

@@ -1,18 +1,16 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Faults;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Decides whether a run's clusters keep losing views. Records do not count those, but their messages do.
-/// </summary>
+/// <summary>Decides whether a run's collection clusters keep losing views. Records do not count lost cluster views, so these are inferred from the message counts.</summary>
 internal static class ClusterViews
 {
     public static bool KeepFailing(Measurement run, RunSpec spec)
     {
         if (run.Halted is not null || run.Periods is not { } periods) return false;
-        // Otherwise a temporary disturbance may explain all lost views.
+        // Without a lasting fault, a temporary disturbance may explain all lost views.
         if (periods.HasDuring && !HasLastingFault(spec, periods.End)) return false;
         return LostShare(run, spec) > ScheduleSettling.LostShare;
     }
@@ -32,10 +30,9 @@ internal static class ClusterViews
 
     private static bool HasLastingFault(RunSpec spec, SimTime end)
     {
-        return spec.LinkFaults.Any(fault => Lasts(fault.During))
-            || spec.NodeFaults.Any(fault => Lasts(fault.During) && fault.Nodes.Members.ToArray().Any(Collects));
-
-        bool Lasts(Window during) => during.From < end && end <= during.Until;
+        return spec.LinkFaults.Any(fault => fault.During.LastsUntil(end))
+            || spec.NodeFaults.Any(fault =>
+                fault.During.LastsUntil(end) && fault.Nodes.Members.ToArray().Any(Collects));
 
         bool Collects(int node) => spec.Nodes[node].Role is Role.Collection;
     }

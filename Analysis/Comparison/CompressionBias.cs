@@ -6,7 +6,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The one rule for what a compressed run does not measure.</summary>
+/// <summary>Decides which metrics a time-compressed run cannot measure, or understates, and removes the former.</summary>
 /// <remarks>Compression shortens the operators' schedule, but not the times of the protocol and its clients. So a short
 /// restart takes too large a share of the run, and a long one no longer outlasts the clients' timeouts.</remarks>
 internal static class CompressionBias
@@ -30,10 +30,12 @@ internal static class CompressionBias
 
     private static readonly ConcurrentDictionary<(bool, bool, bool), BiasedMetrics> Known = [];
 
+    /// <summary>The metrics that a compression biases.</summary>
     /// <param name="operators">The run's operators; null if they are unknown.</param>
     /// <param name="awaitedLoading">Whether a stage waited for a restored node, whose loading was shortened.</param>
     public static BiasedMetrics Find(TimeCompression compression, OperatorSpec? operators, bool awaitedLoading = false)
     {
+        // Unknown operators are assumed to. Restarts without a mean uptime happen only once.
         bool restartsAtRandom =
             operators is not { Restores: null, Crashes: [], Restarts: null or { MeanUptime: null } };
         return Known.GetOrAdd(
@@ -72,15 +74,17 @@ internal static class CompressionBias
         if (run.KeepsValues) return new BiasedMetrics(NamesOf(pause), NamesOf([]));
 
         // Before and after an upgrade, operators do nothing that compression could shorten.
-        IEnumerable<MetricDefinition> periods = PeriodMetrics.Quantiles
+        IEnumerable<MetricDefinition> quantilesByPeriod = PeriodMetrics.Quantiles
             .Where(quantile => run.RestartsAtRandom || quantile.Period is not (Period.Before or Period.After))
-            .Select(quantile => quantile.Metric).Concat(PeriodMetrics.Shares.SelectMany(
-                _ => PeriodMetrics.OfBounds, (share, period) => PeriodMetrics.In(share.Name, period)));
+            .Select(quantile => quantile.Metric);
+        IEnumerable<MetricDefinition> sharesByPeriod = PeriodMetrics.Shares.SelectMany(
+            _ => PeriodMetrics.OfBounds, (share, period) => PeriodMetrics.In(share.Name, period));
         MetricDefinition[] recovery = run.ShortensWaits ? [PeriodMetrics.RecoveryLength] : [];
         // A compressed run has fewer scripts and shorter epochs than the real time.
         MetricDefinition[] counts = [DivergenceMetrics.ScriptsRefused, EpochMetrics.FallbackTime];
-        return new BiasedMetrics(NamesOf([.. OfAnyRun, .. periods, .. pause, .. recovery]),
-            NamesOf(run.ShortensWaits ? StallSizes : []))
+        return new BiasedMetrics(
+            Unmeasured: NamesOf([.. OfAnyRun, .. quantilesByPeriod, .. sharesByPeriod, .. pause, .. recovery]),
+            Understated: NamesOf(run.ShortensWaits ? StallSizes : []))
         { UnderstatedUnlessZero = NamesOf(counts) };
     }
 

@@ -5,6 +5,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>What the rates of a divergence result count in one run.</summary>
+/// <remarks>A case is an occasion for a node to diverge, such as a restart. A start is exposed if the node then executes blocks under the wrong rules. Only what falls in the observation window counts.</remarks>
 /// <param name="IsHalted">Whether the run was halted when the window closed, or operators had to repair it.</param>
 /// <param name="IsCutShort">Whether a halt ended the observation early.</param>
 internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases, bool IsHalted, bool IsCutShort,
@@ -12,17 +13,16 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
 {
     public bool HasDiverged => Cases.Any(windowed => windowed.DivergedInWindow);
 
-    /// <summary>Null without time compression.</summary>
+    /// <summary>Converts the run's times to real ones; null without time compression.</summary>
     public RunClock? Clock { get; private init; }
 
     /// <summary>Tells which of the cases are exposed starts.</summary>
     public ExposureRule Rule { get; private init; } = ExposureRule.Unknown;
 
-    /// <summary>The role of each node that was due back at the end and could still have diverged. Empty after a halt,
-    /// which censors all nodes.</summary>
+    /// <summary>The role of each node that was still to return at the end of the run, and could have diverged. Empty after a halt, which censors all nodes.</summary>
     public IReadOnlyList<Role> Unobserved { get; private init; } = [];
 
-    /// <inheritdoc cref="OlderBackups.Of"/>
+    /// <summary>The run's restores, if their backups are older than its chain and could make a node diverge; otherwise null.</summary>
     public OlderBackups? Backups { get; private init; }
 
     /// <summary>The cases of the risk per exposed start. An unfinished start that may yet be exposed is a censored one.
@@ -42,7 +42,8 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         window = window.For(plan);
         RunHalt? halt = RunHalt.Of(run, window);
         bool isCutShort = halt is { CutsWindowShort: true };
-        UnobservedNode[] unobserved = plan is null || isCutShort ? []
+        UnobservedNode[] unobserved = plan is null || isCutShort
+            ? []
             : [.. UnobservedNode.FindAll(run, plan, run.Upgrade!.End, window).Where(node => node.MayDiverge)];
         ExposureRule rule = plan is null ? ExposureRule.Unknown : ExposureRule.Of(plan);
         var backups = OlderBackups.Of(run, plan);
@@ -54,8 +55,8 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
             Risk = risks.Compute(windowed),
             Cause = DivergenceReasons.Identify((windowed.Simulated ?? windowed).Case, run, plan?.Upgrade),
         })];
-        return new CountedRun(run.Key, cases, halt is { IsInWindow: true }, isCutShort,
-            run.Divergence!.FallbackAt <= window.Until, window.HasIncorrectSeal(run.Divergence))
+        return new CountedRun(run.Key, cases, IsHalted: halt is { IsInWindow: true }, isCutShort,
+            IsInFallback: run.Divergence!.FallbackAt <= window.Until, window.HasIncorrectSeal(run.Divergence))
         {
             Clock = RunClock.Of(run),
             Rule = rule,
@@ -79,9 +80,12 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         .Min(earlier => earlier.StateHeight);
 
     /// <summary>How many more nodes of a role might have diverged.</summary>
-    public int UnobservedOf(Role role) => int.Max(
-        Unobserved.Count(candidate => candidate == role),
-        Backups?.Nodes.Count(node => node == role) - DivergedNodes(role) ?? 0);
+    public int UnobservedOf(Role role)
+    {
+        int stillToReturn = Unobserved.Count(candidate => candidate == role);
+        int atRiskFromBackups = Backups is null ? 0 : Backups.Nodes.Count(node => node == role) - DivergedNodes(role);
+        return int.Max(stillToReturn, atRiskFromBackups);
+    }
 
     public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) =>
         rate.CountsOnlyExposed ? Exposed : Cases.Where(windowed => rate.Counts(windowed.Case));
@@ -121,5 +125,6 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         Cases.Where(windowed => windowed.DivergedInWindow && windowed.Case.Role == role)
             .OrderBy(windowed => windowed.Case.Divergence!.At).DistinctBy(windowed => windowed.Case.Node);
 
-    private static RateCount OfRun(bool isSo, bool isOpen) => new(isSo ? 1 : 0, 1, isOpen && !isSo ? 1 : 0);
+    private static RateCount OfRun(bool isSo, bool isOpen) =>
+        new(Events: isSo ? 1 : 0, Total: 1, Censored: isOpen && !isSo ? 1 : 0);
 }

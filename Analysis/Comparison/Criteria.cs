@@ -21,13 +21,13 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
     /// <summary>The timing inputs by set; null without a plan.</summary>
     internal IReadOnlyDictionary<string, SetTiming>? Timings { get; init; }
 
-    /// <summary>Whether any upgrade is a script. A study plans the length of its runs, and has its own rules.</summary>
+    /// <summary>Whether the scenario spells out an upgrade's steps itself. An upgrade study, in contrast, plans runs that are long enough for them.</summary>
     internal bool IsScripted { get; init; }
 
-    /// <summary>Each set's inputs other than its environment and node counts; null if no set varies those.</summary>
+    /// <summary>A key of each set's inputs other than its environment and node counts; null if no set varies those.</summary>
     internal IReadOnlyDictionary<string, string>? Choices { get; init; }
 
-    /// <summary>The primary metrics with any <c>:run</c> that the scenario gives them.</summary>
+    /// <summary>The primary metrics as the scenario writes them, with any suffix <c>:run</c>, which asks for the whole run.</summary>
     internal IReadOnlyList<string> Written { get; init; } = [];
 
     /// <summary>Further metrics that bounds or the command line name.</summary>
@@ -35,7 +35,7 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
 
     internal bool IsPrimary(string metric) => Decides.Contains(metric);
 
-    /// <summary>Whether a primary metric is a latency whose periods rank disturbed runs.</summary>
+    /// <summary>Whether a metric is a primary latency, by whose periods disturbed runs are ranked. It is not if the scenario asks only for its whole run.</summary>
     internal bool RanksByPeriod(string metric) => PeriodMetrics.IsLatency(metric) && IsPrimary(metric)
         && (Written.Contains(metric) || !AsksForWholeRun(metric));
 
@@ -44,7 +44,7 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
     /// <summary>Whether two sets have the same nodes, and so the same leaders and assignments.</summary>
     internal bool ArePaired(string set, string other) => SizeOf(set) == SizeOf(other);
 
-    /// <summary>Whether two sets differ in nothing but what the network meets, and its node counts.</summary>
+    /// <summary>Whether two sets differ only in their environment and their node counts.</summary>
     internal bool DifferOnlyInEnvironment(string set, string other) =>
         Choices?.GetValueOrDefault(set) is { } own && own == Choices.GetValueOrDefault(other);
 
@@ -56,16 +56,18 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
 
     /// <summary>A metric's criterion, with the scenario's margin if it sets one. A latency's margin also holds
     /// for its periods.</summary>
-    public Criterion Get(MetricDefinition metric) => Margins.TryGetValue(metric.Name, out Margin margin)
-        || (PeriodMetrics.Find(metric.Name) is { } part && Margins.TryGetValue(part.Latency.Name, out margin))
-        ? metric.Criterion with { Margin = margin, Why = "set by the scenario" }
-        : metric.Criterion;
+    public Criterion Get(MetricDefinition metric)
+    {
+        bool isOverridden = Margins.TryGetValue(metric.Name, out Margin margin)
+            || (PeriodMetrics.Find(metric.Name) is { } part && Margins.TryGetValue(part.Latency.Name, out margin));
+        return isOverridden ? metric.Criterion with { Margin = margin, Why = "set by the scenario" } : metric.Criterion;
+    }
 
     /// <summary>A metric's equivalence margin in its unit; null for none.</summary>
     public double? MarginOf(MetricComparison metric) =>
         BaselineOf(metric) is { } baseline ? Get(metric.Metric).Margin.InUnit(baseline.Value) : null;
 
-    /// <summary>If the baseline lacks a period, the other sets still need a margin between them.</summary>
+    /// <summary>The estimate that a relative margin refers to: the first set's. For a metric by period it is that of the first set with the period, as the others still need a margin between them.</summary>
     private static Estimate? BaselineOf(MetricComparison metric) => RunPeriods.Has(metric.Metric.Name)
         ? metric.Sets.Select(set => set.Estimate).FirstOrDefault(estimate => estimate is not null)
         : metric.Sets[0].Estimate;

@@ -31,7 +31,7 @@ internal static class DivergenceReasons
     private static bool ChangesResults(UpgradeSpec upgrade) =>
         upgrade.Images.Any(image => image.Behaviours.Any(entry => entry.Behaviour.ChangesChunks));
 
-    /// <summary>Null without a divergence, and if the record fits several causes or none.</summary>
+    /// <summary>Why a case's node diverged; null without a divergence, and if the record fits several causes or none.</summary>
     /// <param name="nodeCase">In simulated time.</param>
     public static DivergenceReason? Identify(DivergenceCase nodeCase, Measurement run, UpgradeSpec? upgrade)
     {
@@ -47,10 +47,11 @@ internal static class DivergenceReasons
         if (upgrade.HasNetworkReference) return process.IsExposed && !hasBug ? DivergenceReason.ImagesDisagree : null;
 
         IReadOnlyList<RuleChange> changes = run.Upgrade!.Changes;
+        // The images whose rules had applied by the diverged block, oldest first. The last one's rules apply to it.
         string[] inForce = [upgrade.Images[0].Name,
             .. changes.Where(change => change.Height <= divergence.Height).Select(change => change.Image)];
 
-        // Under a protocol version, a newer image also has the rules that are due.
+        // The node had the right rules, so only a bug remains. Under a protocol version, a newer image has them too.
         if (process.Image == inForce[^1] || !process.IsExposed) return hasBug ? DivergenceReason.Bug : null;
         if (hasBug) return null;
         if (inForce.Contains(process.Image)) return DivergenceReason.OldImageNewRules;
@@ -58,14 +59,17 @@ internal static class DivergenceReasons
         return ByVersion(Named(upgrade, process.Image), Named(upgrade, inForce[^1]));
     }
 
-    /// <summary>The cause for an image whose rules were never due; null if the versions do not order it.</summary>
-    private static DivergenceReason? ByVersion(Image image, Image due) =>
-        (due.Version is null ? null : image.Version?.CompareTo(due.Version)) switch
+    /// <summary>The cause for an image whose rules never applied; null if its version does not order it.</summary>
+    private static DivergenceReason? ByVersion(Image image, Image due)
+    {
+        if (due.Version is null) return null;
+        return image.Version?.CompareTo(due.Version) switch
         {
             < 0 => DivergenceReason.OutdatedImage,
             > 0 => DivergenceReason.NewImageOldRules,
             _ => null,
         };
+    }
 
     private static ProcessStart? ProcessAt(Measurement run, string node, SimTime at) =>
         run.Starts.LastOrDefault(start => start.Node == node && start.StartedAtSeconds <= at.TotalSeconds);

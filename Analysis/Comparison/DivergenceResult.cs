@@ -24,7 +24,7 @@ internal sealed record DivergenceResult(
     /// <summary>What the scenario assumes, in sentences.</summary>
     public IReadOnlyList<string> Assumptions { get; init; } = [];
 
-    /// <summary>Those of the <see cref="Assumptions"/> that the answer has under that heading.</summary>
+    /// <summary>Those of the <see cref="Assumptions"/> that the answer itself lists.</summary>
     internal IReadOnlyList<string> Summarized { get; init; } = [];
 
     /// <summary>The other assumptions, for the details.</summary>
@@ -46,16 +46,22 @@ internal sealed record DivergenceResult(
     public static DivergenceResult Of(
         string scenario, DivergenceWindow window, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<ArmRuns> arms)
     {
+        // A role's first starts are worth listing only if a node diverged or got stuck in one, in any arm.
         HashSet<Role> needFirstStarts = [.. arms.SelectMany(arm => arm.Runs).SelectMany(run => run.Divergence!.Cases)
             .Where(nodeCase => nodeCase is { Kind: CaseKind.FirstStart }
                 and ({ Divergence: not null } or { IsStuck: true }))
             .Select(nodeCase => nodeCase.Role)];
         // Tables list the roles in the order of Role.
         Role[] roles = [.. arms.SelectMany(arm => arm.Nodes ?? nodes).Select(node => node.Role).Distinct().Order()];
-        return new DivergenceResult(scenario, window, nodes.Count, [.. arms.Select(arm => DivergenceArm.Of(arm, window,
-            [.. roles.Select(role => (role, (arm.Nodes ?? nodes).Count(node => node.Role == role)))],
-            needFirstStarts))])
+        return new DivergenceResult(scenario, window, nodes.Count, [.. arms.Select(Evaluate)])
         { Networks = [.. arms.Select(arm => NetworkSize.From(arm.Nodes ?? nodes)).Distinct()] };
+
+        DivergenceArm Evaluate(ArmRuns arm)
+        {
+            IReadOnlyList<NodeSpec> armNodes = arm.Nodes ?? nodes;
+            (Role, int)[] sizes = [.. roles.Select(role => (role, armNodes.Count(node => node.Role == role)))];
+            return DivergenceArm.Of(arm, window, sizes, needFirstStarts);
+        }
     }
 
     /// <summary>Whether some arm measured the latencies around its rollout.</summary>
@@ -80,7 +86,7 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
     /// </summary>
     internal StructuralZero? ByConstruction { get; init; }
 
-    /// <inheritdoc cref="Measurement.ExposableNodes"/>
+    /// <summary>How many of the role's nodes can diverge in a run, if the plan rules that out for the others; otherwise null.</summary>
     internal int? Exposable { get; private init; }
 
     /// <summary>The Kaplan-Meier median time to detection in seconds; null without a divergence.</summary>
@@ -108,7 +114,7 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
         Role role, int nodes, CountedRun[] runs, int? exposable, IReadOnlyList<RunSpec> plans)
     {
         WindowedCase[] cases = [.. runs.SelectMany(run => run.Cases).Where(windowed => windowed.Case.Role == role)];
-        StructuralZero? reason = KindRate.Confirmed(StructuralZeros.Find(plans, role, null, null), cases);
+        StructuralZero? reason = KindRate.Confirmed(StructuralZeros.Find(plans, role, kind: null, group: null), cases);
         Func<CountedRun, bool> mayRise = _ => reason is null;
         // Tables list the kinds in the order of CaseKind.
         KindRate[] kinds = [.. Enum.GetValues<CaseKind>().Select(kind => KindRate.Of(role, kind, cases, plans))
@@ -118,6 +124,7 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
             kinds,
             [.. cases.Where(windowed => windowed.DivergedInWindow).Select(windowed => windowed.TimeToDetection!.Value)])
         {
+            // Records that lack the cases' groups also lack whether nodes were stuck.
             Stuck = cases.All(windowed => windowed.Case.Group is not null)
                 ? NodesWith(windowed => windowed.StuckInWindow, run => run.IsCutShort, max: null)
                 : null,

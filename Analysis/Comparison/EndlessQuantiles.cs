@@ -8,21 +8,21 @@ namespace FlowSim.Analysis.Comparison;
 /// transaction's age, which grows with the run.</summary>
 internal static class EndlessQuantiles
 {
-    /// <summary>Null unless the metric is such a quantile in the run.</summary>
+    /// <summary>The run's counts of endless waits, if a metric is a quantile that falls among them; otherwise null.</summary>
     public static EndlessWaits? InRun(Measurement run, string metric)
     {
         if (run.Health?.Fates is not { Failed: > 0 } fates) return null;
         string latency = PeriodMetrics.Plain(metric);
         if (!PeriodMetrics.IsLatency(latency)) return null;
+        // The kind and level are the same in every period.
         PeriodMetric quantile = PeriodMetrics.Find(PeriodMetrics.In(latency, Period.After).Name)!;
         Period? period = run.IsDisturbed ? PeriodMetrics.Find(metric)?.Period : null;
         EndlessWaits waits =
-            fates.Endless.FirstOrDefault(
-                endlessLatency => (endlessLatency.Kind, endlessLatency.Period) == (quantile.Kind, period)).Waits;
+            fates.Endless.FirstOrDefault(endless => endless.Kind == quantile.Kind && endless.Period == period).Waits;
         return waits.Include(quantile.Level) ? waits : null;
     }
 
-    /// <summary>Null unless at least half of the runs that measured the metric have such a quantile.</summary>
+    /// <summary>The endless waits of the median run; null unless the quantile is endless in at least half of the runs that measured it.</summary>
     public static EndlessWaits? InMedianRun(IEnumerable<Measurement> runs, string metric)
     {
         EndlessWaits?[] worstFirst = [.. runs.Where(run => run[metric] is not null)
@@ -38,6 +38,7 @@ internal static class EndlessQuantiles
         return InRun(run, metric) is null ? value : value with { Value = Math.Max(value.Value, 2 * other.Value) };
     }
 
+    /// <summary>Marks a censored median as "never" if it is endless in the median run.</summary>
     public static Estimate? Marked(Estimate? median, IEnumerable<Measurement> runs, string metric) =>
         median is { Censoring: CensoringKind.AtLeast } ? median with { Never = InMedianRun(runs, metric) } : median;
 }

@@ -24,10 +24,10 @@ internal enum ExposureSource : byte
     Rolling,
 }
 
-/// <summary>Tells from a run's plan which starts of execution nodes are exposed.</summary>
+/// <summary>Tells from a run's plan which starts of execution nodes are exposed: at risk of diverging, because the node then applies the wrong rules or has a bug that strikes cold (recently started) processes.</summary>
 internal sealed class ExposureRule
 {
-    public static readonly ExposureRule Unknown = new(ExposureSource.Unknown, null);
+    public static readonly ExposureRule Unknown = new(ExposureSource.Unknown, plan: null);
 
     private readonly RunSpec? plan;
 
@@ -62,10 +62,12 @@ internal sealed class ExposureRule
         AppliesWrongRules(nodeCase) && !IsOutdated(nodeCase);
 
     /// <summary>Whether a start runs the new image on old blocks, and may diverge by its rules or by a bug.</summary>
-    public bool Replays(DivergenceCase nodeCase) => Source is ExposureSource.Bug or ExposureSource.ColdBug
-        ? nodeCase is { Role: Role.Execution, Exposure: not null, Group: { IsImageNew: true, IsStateOld: true } }
-            && nodeCase.Kind.Traits().IsStart
-        : Exposes(nodeCase);
+    public bool Replays(DivergenceCase nodeCase)
+    {
+        if (Source is not (ExposureSource.Bug or ExposureSource.ColdBug)) return Exposes(nodeCase);
+        return nodeCase is { Role: Role.Execution, Exposure: not null, Group: { IsImageNew: true, IsStateOld: true } }
+            && nodeCase.Kind.Traits().IsStart;
+    }
 
     /// <summary>Whether a start that has processed no block yet may turn out to be exposed.</summary>
     public bool MayExpose(DivergenceCase nodeCase) =>
@@ -98,11 +100,10 @@ internal sealed class ExposureRule
     private bool AppliesWrongRules(DivergenceCase nodeCase) =>
         nodeCase is { Role: Role.Execution, Exposure: not null } && ChangesRules(plan?.Upgrade);
 
-    /// <summary>Whether a node began the run on a version below the network's. A downgrade installs one later.
-    /// </summary>
+    /// <summary>Whether a node began the run on a version below the network's. One that is downgraded later has not missed a release.</summary>
     private bool MissedARelease(DivergenceCase nodeCase) =>
-        (ImageOf(nodeCase).Version, plan!.Upgrade!.Images[0].Version) is ({ } version, { } network)
-        && version.CompareTo(network) < 0 && nodeCase.Kind is CaseKind.FirstStart;
+        ImageOf(nodeCase).Version is { } version && plan!.Upgrade!.Images[0].Version is { } networkVersion
+        && version.CompareTo(networkVersion) < 0 && nodeCase.Kind is CaseKind.FirstStart;
 
     private Image ImageOf(DivergenceCase nodeCase) =>
         plan!.Upgrade!.Images.First(image => image.Name == nodeCase.Image);
@@ -114,7 +115,10 @@ internal sealed class ExposureRule
         // The processes with which a run begins are warm.
         if (nodeCase is { Kind: CaseKind.FirstStart } || nodeCase.StateHeight is not { } state) return false;
         int node = Absences.IndexOf(plan!, nodeCase);
-        return BugsOf(ImageOf(nodeCase)).Any(bug => bug.Conditions!.Nodes?.Contains(node) is not false
-            && state + 1 >= bug.From.Value && !(state + bug.Conditions.Memory >= bug.Below?.Value));
+        return BugsOf(ImageOf(nodeCase))
+            .Any(bug => bug.Conditions!.Nodes?.Contains(node) is not false && IsActiveWhileCold(bug));
+
+        bool IsActiveWhileCold(Bug bug) =>
+            state + 1 >= bug.From.Value && (bug.Below is not { } below || state + bug.Conditions!.Memory < below.Value);
     }
 }

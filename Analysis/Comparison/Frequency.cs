@@ -26,15 +26,16 @@ internal sealed record Frequency(int Events, int Total, Estimate? Rate)
             new RateCount(run.Events, run.Cases, halted?[i] is true ? run.Cases - run.Events : 0))]);
 
     /// <summary>Computes the pooled rate over runs, with their censored parts.</summary>
-    internal static Frequency Of(RateCount[] runs) =>
-        new Frequency(runs.Sum(run => run.Events), runs.Sum(run => run.Total),
-            ClusteredRate.Compute([.. runs.Select(run => (run.Events, run.Total))]))
-        {
-            Censored = runs.Sum(run => run.Censored),
-        }.AtWorst([.. runs.Select(run => (run.AtWorst.Events, run.Total))]);
+    internal static Frequency Of(RateCount[] runs)
+    {
+        Estimate? rate = ClusteredRate.Compute([.. runs.Select(run => (run.Events, run.Total))]);
+        Frequency observed = new(runs.Sum(run => run.Events), runs.Sum(run => run.Total), rate)
+        { Censored = runs.Sum(run => run.Censored) };
+        return observed.AtWorst([.. runs.Select(run => (run.AtWorst.Events, run.Total))]);
+    }
 
-    /// <summary>The share of equally many nodes per run, of which only some can have the event.</summary>
-    /// <param name="max">How many can in a run; null for all.</param>
+    /// <summary>The share of nodes with an event, in runs that all have the same number of nodes.</summary>
+    /// <param name="max">How many nodes of a run can have the event, which narrows the interval; null for all.</param>
     internal static Frequency OfNodes(RateCount[] runs, int? max)
     {
         Frequency all = Of(runs);

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>A row of a <c>GridStudy</c>: an event to test, and which process starts are counted.</summary>
-/// <param name="Class">The category of process starts to count; null for all that are <c>IsNotable</c>.</param>
+/// <param name="Class">The category of process starts to count; null for all except harmless first starts.</param>
 /// <param name="Nodes">The nodes whose starts count; null for all.</param>
 internal sealed record GridCase(string Name, RejoinClass? Class, IReadOnlySet<string>? Nodes = null);
 
@@ -70,6 +70,7 @@ internal sealed record GridScore(
             known++;
             if (!requested.All(entry => entry.Condition.Outcome.IsMet(entry.Condition.Outcome.ValueOf(entry.Run!))))
                 continue;
+            // A case is vacuous if the denominators of all its conditions, the starts of their category, are 0.
             bool isIdle = requested.Where(entry => entry.Condition.Outcome.Metric.Among is not null)
                 .GroupBy(entry => entry.Condition.Case)
                 .Any(group => group.All(entry => entry.Run![entry.Condition.Outcome.Metric.Among!.Name] == 0));
@@ -81,11 +82,16 @@ internal sealed record GridScore(
     }
 
     /// <summary>The scoreboard's text for this score. It is "met" only if every seed satisfies the criterion.</summary>
-    public string Verdict =>
-        Seeds < Planned ? "incomplete"
-        : Met == Seeds ? "met"
-        : Met + Idle == Seeds ? "no such start"
-        : Met == 0 ? "not met" : "not always";
+    public string Verdict
+    {
+        get
+        {
+            if (Seeds < Planned) return "incomplete";
+            if (Met == Seeds) return "met";
+            if (Met + Idle == Seeds) return "no such start";
+            return Met == 0 ? "not met" : "not always";
+        }
+    }
 }
 
 /// <summary>The time that the network lost to an upgrade, in one metric.</summary>

@@ -7,40 +7,46 @@ namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Estimates halt risk and downtime from critical chunks, by conditional Monte Carlo: a run's outcome is
 /// replaced by its expected value over all releases that change the same share of chunks.</summary>
+/// <remarks>A chunk is critical if sealing would halt, should the release change its result. With k of them and a share s of changed chunks, the risk is 1 − (1 − s)^k. A run's <see cref="RiskBasis"/> holds these inputs.</remarks>
 internal static class HaltEstimator
 {
     /// <summary>A run's basis; null unless its plan asks for the estimate.</summary>
     public static RiskBasis? BasisOf(Measurement run, RunSpec plan, TimeCompression? compression)
     {
         if (plan.Upgrade is not { CountsCriticalChunks: true } upgrade) return null;
-        if ((CriticalChunks.Obstacle(plan) ?? (compression is null ? null : "time compression")) is { } reason)
-            return new RiskBasis.Direct(reason);
-        return run[CriticalChunks.Count.Name] is not { } critical
-            ? new RiskBasis.Direct("runs that stall or diverge for another reason")
-            : new RiskBasis.Counted(
-                (double)upgrade.Images[1].ForEveryBlock.SensitivityPerBillion / CriticalChunks.Billion, (int)critical,
-                (int)run[CriticalChunks.Transition.Name]!, (double)run[CriticalChunks.PlannedDowntime.Name]!,
-                upgrade.Runbook is null ? null : OutageLength.Planned(upgrade.Runbook, upgrade.Operators));
+        if (CriticalChunks.Obstacle(plan) is { } feature) return new RiskBasis.Direct(feature);
+        if (compression is not null) return new RiskBasis.Direct("time compression");
+        if (run[CriticalChunks.Count.Name] is not { } critical)
+            return new RiskBasis.Direct("runs that stall or diverge for another reason");
+        Upgrades.Image release = upgrade.Images[1];
+        return new RiskBasis.Counted(
+            Share: (double)release.ForEveryBlock.SensitivityPerBillion / CriticalChunks.Billion,
+            (int)critical, (int)run[CriticalChunks.Transition.Name]!, (double)run[CriticalChunks.PlannedDowntime.Name]!,
+            OutageSeconds: upgrade.Runbook is null ? null : OutageLength.Planned(upgrade.Runbook, upgrade.Operators));
     }
 
     /// <summary>A run's estimate of a metric; null if it has none.</summary>
-    public static double? Estimate(this RiskBasis? basis, MetricDefinition metric) =>
-        basis is RiskBasis.Weighted mixed ? mixed.Terms.Sum(term => term.Chance * term.Run.Estimate(metric))
-        : basis is not RiskBasis.Counted run ? null
-        : metric == WindowMetrics.HaltRisk ? Risk(run)
-        : metric == WindowMetrics.Downtime ? run.PlannedSeconds + Risk(run) * run.OutageSeconds
-        : null;
+    public static double? Estimate(this RiskBasis? basis, MetricDefinition metric) => basis switch
+    {
+        RiskBasis.Weighted mixed => mixed.Terms.Sum(term => term.Chance * term.Run.Estimate(metric)),
+        RiskBasis.Counted run when metric == WindowMetrics.HaltRisk => Risk(run),
+        RiskBasis.Counted run when metric == WindowMetrics.Downtime =>
+            run.PlannedSeconds + Risk(run) * run.OutageSeconds,
+        _ => null,
+    };
 
     /// <summary>A run with its observed values instead of estimates, for a comparison with direct runs. Those rarely
     /// show a small risk, so they would seem safer than an estimate.</summary>
-    public static Measurement Observed(Measurement run, RiskBasis.Direct why) =>
-        run.Risk is not RiskBasis.Counted ? run : run with
-        {
-            Risk = why,
-            Values = [.. run.Values.Select(value => ObservedAs(value.Name) is { } metric
-                && run.Find(metric.Name) is { } seen
-                    ? new MetricValue(value.Name, seen.Value, seen.Censoring) : value)],
-        };
+    public static Measurement Observed(Measurement run, RiskBasis.Direct why)
+    {
+        if (run.Risk is not RiskBasis.Counted) return run;
+        return run with { Risk = why, Values = [.. run.Values.Select(AsObserved)] };
+
+        MetricValue AsObserved(MetricValue value) =>
+            ObservedAs(value.Name) is { } metric && run.Find(metric.Name) is { } seen
+                ? new MetricValue(value.Name, seen.Value, seen.Censoring)
+                : value;
+    }
 
     /// <summary>A counted or weighted basis at another share of changed chunks.</summary>
     public static RiskBasis At(this RiskBasis basis, double share) => basis is RiskBasis.Weighted mixed
@@ -49,12 +55,15 @@ internal static class HaltEstimator
 
     /// <summary>A seed's basis over the conditions that have a chance; null unless each was counted, with a recovery
     /// and for the same release.</summary>
-    public static RiskBasis.Weighted? WeightedOf(Measurement run) =>
-        run is { WeightedRuns.Count: > 0, Risk: RiskBasis.Counted counted } && run.WeightedRuns.All(term => term.Run is
-        { EscapesVariant: false, Risk: RiskBasis.Counted { OutageSeconds: not null } candidate }
-            && candidate.Share == counted.Share)
-            ? new([.. run.WeightedRuns.Select(term => (term.Chance, (RiskBasis.Counted)term.Run.Risk!))])
-            : null;
+    public static RiskBasis.Weighted? WeightedOf(Measurement run)
+    {
+        if (run is not { WeightedRuns.Count: > 0, Risk: RiskBasis.Counted counted }) return null;
+        if (!run.WeightedRuns.All(term => IsUsable(term.Run))) return null;
+        return new([.. run.WeightedRuns.Select(term => (term.Chance, (RiskBasis.Counted)term.Run.Risk!))]);
+
+        bool IsUsable(Measurement other) => !other.EscapesVariant
+            && other.Risk is RiskBasis.Counted { OutageSeconds: not null } basis && basis.Share == counted.Share;
+    }
 
     /// <summary>The estimates of counted runs at another share of changed chunks, as runs to be compared.</summary>
     public static SetSample At(SetSample set, double share) => new(set.Name,
@@ -82,19 +91,23 @@ internal static class HaltEstimator
     public static double? Ceiling(SetSample set, MetricDefinition metric)
     {
         if (metric != WindowMetrics.Downtime) return Worst(set.Runs, metric);
-        WeightedRun[][] terms = [.. set.Runs.Where(run => run.Risk is not null && run[metric.Name] is not null)
+        WeightedRun[][] byCondition = [.. set.Runs.Where(run => run.Risk is not null && run[metric.Name] is not null)
             .SelectMany(WeightedDowntime.TermsOf).GroupBy(term => term.Condition)
             .Select(condition => condition.ToArray())];
-        double?[] worst = [.. terms.Select(runs => Worst(runs.Select(term => term.Run), metric))];
-        return worst.All(value => value is null) ? null : terms.Zip(worst, (runs, capped) => runs[0].Chance * (capped
-            ?? OutageLength.Ceiling([.. runs.Select(term => term.Downtime()!.Value.Value)],
-                set.UnseenOutage ?? OutageLength.Unseen(set.Runs)))).Sum();
+        double?[] worst = [.. byCondition.Select(runs => Worst(runs.Select(term => term.Run), metric))];
+        if (worst.All(value => value is null)) return null;
+        return byCondition.Zip(worst, (runs, capped) => runs[0].Chance * (capped ?? CeilingOfDirect(runs))).Sum();
+
+        // For a condition whose runs have only observed downtimes.
+        double CeilingOfDirect(WeightedRun[] runs) => OutageLength.Ceiling(
+            [.. runs.Select(term => term.Downtime()!.Value.Value)], set.UnseenOutage ?? OutageLength.Unseen(set.Runs));
     }
 
-    private static MetricDefinition? ObservedAs(string estimate) =>
-        estimate == WindowMetrics.HaltRisk.Name ? WindowMetrics.Halted
-        : estimate == WindowMetrics.Downtime.Name ? DivergenceMetrics.SealingLost
-        : null;
+    private static MetricDefinition? ObservedAs(string estimate)
+    {
+        if (estimate == WindowMetrics.HaltRisk.Name) return WindowMetrics.Halted;
+        return estimate == WindowMetrics.Downtime.Name ? DivergenceMetrics.SealingLost : null;
+    }
 
     private static double Risk(RiskBasis.Counted run) =>
         run.Share == 1 ? Math.Min(1, run.Critical) : 1 - GoMath.Pow(1 - run.Share, run.Critical);
@@ -102,10 +115,12 @@ internal static class HaltEstimator
     private static double? Worst(IEnumerable<Measurement> runs, MetricDefinition metric)
     {
         if (runs.Any(run => run.Risk.Estimate(metric) is null)) return null;
-        return runs.First().Risk is RiskBasis.Weighted first
-            ? first.Terms.Select((term, i) => term.Chance
-                * AtCap([.. runs.Select(run => ((RiskBasis.Weighted)run.Risk!).Terms[i].Run)], metric)).Sum()
-            : AtCap([.. runs.Select(run => (RiskBasis.Counted)run.Risk!)], metric);
+        if (runs.First().Risk is not RiskBasis.Weighted first)
+            return AtCap([.. runs.Select(run => (RiskBasis.Counted)run.Risk!)], metric);
+        return first.Terms.Select((term, i) => term.Chance * AtCap(BasesUnderCondition(i), metric)).Sum();
+
+        RiskBasis.Counted[] BasesUnderCondition(int index) =>
+            [.. runs.Select(run => ((RiskBasis.Weighted)run.Risk!).Terms[index].Run)];
     }
 
     private static double? AtCap(RiskBasis.Counted[] counted, MetricDefinition metric)

@@ -6,14 +6,14 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>The family of hypotheses in a comparison, which share one family-wise error rate.</summary>
 /// <remarks>
 /// It covers every metric of every set, displayed or not, so the choice of output changes no verdict. Duplicate
-/// hypotheses count once. Primary metrics get 80 % of the error rate; a significant hypothesis passes its share to the
-/// others.
+/// hypotheses count once. Primary metrics get 80 % of the error rate; a significant hypothesis passes its share to the others (Holm's method). The evidence that a hypothesis needs is an e-value: the inverse of its share of the error rate.
 /// </remarks>
 internal sealed class HypothesisFamily
 {
-    /// <summary>A convention. Equal shares would let the many other metrics take the power of those that decide.
-    /// </summary>
+    /// <summary>The primary metrics' share of the error rate, by convention. Equal shares would let the many other metrics take their power.</summary>
     private const double ShareOfDecisive = 0.8;
+
+    private const int MinDifferingPairs = 5;
 
     private readonly Dictionary<string, (double Weight, double AdjustedP)> hypotheses = [];
 
@@ -27,7 +27,9 @@ internal sealed class HypothesisFamily
         Differences[] first = Distinct(differences.Take(decisive));
         Differences[] rest = [.. Distinct(differences.Skip(decisive))
             .ExceptBy(first.Select(pairs => pairs.Fingerprint), pairs => pairs.Fingerprint)];
-        double share = first.Length == 0 ? 0 : rest.Length == 0 ? 1 : ShareOfDecisive;
+        double share = ShareOfDecisive;
+        if (first.Length == 0) share = 0;
+        else if (rest.Length == 0) share = 1;
         int parts = rest.Sum(Parts);
         weighted =
         [
@@ -72,8 +74,10 @@ internal sealed class HypothesisFamily
         if (pairs.Confirming is { } confirming)
             return (verdict, SeedsNeeded.OfMost(pairs.Sample!, margin, evidence, confirming));
         if (!pairs.IsWindowMetric) return (verdict, SeedsNeeded.Estimate(pairs.Sample!, margin, evidence));
-        return (verdict, pairs.Typical!.Span is ( <= 0, >= 0) ? null : pairs.SeedsFor(
-            CensoredMean.SeedsFor(pairs.Tested!, pairs.Typical, margin ?? 0, FiniteEvidenceFor(pairs))));
+        // If the censored values could put the mean on either side of 0, no number of seeds is likely to decide.
+        if (pairs.Typical!.Span is ( <= 0, >= 0)) return (verdict, null);
+        int? neededPairs = CensoredMean.SeedsFor(pairs.Tested!, pairs.Typical, margin ?? 0, FiniteEvidenceFor(pairs));
+        return (verdict, pairs.SeedsFor(neededPairs));
     }
 
     /// <summary>The significant direction of paired differences; null for none.</summary>
@@ -82,13 +86,13 @@ internal sealed class HypothesisFamily
     {
         if (criterion.IsHigherGood is not { } isHigherGood || !IsTested(pairs)) return null;
         // Differences that count as one hypothesis may still be censored differently near 0.
-        if (!(pairs.DirectionP <= EquivalenceTest.Alpha
-            && AdjustedDirections[pairs.Fingerprint] <= EquivalenceTest.Alpha))
-            return null;
+        bool isSignificant = pairs.DirectionP <= EquivalenceTest.Alpha
+            && AdjustedDirections[pairs.Fingerprint] <= EquivalenceTest.Alpha;
+        if (!isSignificant) return null;
         double mean = pairs.Tested!.Mean;
         // If rare pairs outweigh the typical one, neither set is ahead.
         if (!pairs.IsWindowMetric && pairs.Typical!.Value * mean < 0) return null;
-        return mean > 0 == isHigherGood ? PairedDirection.Ahead : PairedDirection.Behind;
+        return (mean > 0) == isHigherGood ? PairedDirection.Ahead : PairedDirection.Behind;
     }
 
     /// <summary>The Holm-adjusted p-value of each hypothesis's direction.</summary>
@@ -116,7 +120,7 @@ internal sealed class HypothesisFamily
     /// pairs of runs; with fewer, it is untested and takes no share of the error rate, as in Tarone's method (1990).
     /// </summary>
     private static bool IsTested(Differences differences) => differences.Tested is { HasError: true } sample
-        && !(differences.IsWindowMetric && sample.Above + sample.Below < 5);
+        && !(differences.IsWindowMetric && sample.Above + sample.Below < MinDifferingPairs);
 
     private static Differences[] Distinct(IEnumerable<IReadOnlyList<Differences>> differences) =>
         [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(pairs => pairs.Fingerprint)];

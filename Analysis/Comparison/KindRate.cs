@@ -45,17 +45,20 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
     {
         WindowedCase[] cases = [.. ofRole.Where(windowed => windowed.Case.Kind == kind)];
         bool isSplit = kind.Traits().IsRejoin && cases.All(windowed => windowed.Case.Group is not null);
-        return Rate(cases, null) with
+        return Rate(cases, group: null) with
         {
-            Groups = !isSplit
-                ? [] : [.. cases.GroupBy(windowed => windowed.Case.Group!.Value).OrderBy(same => Rank(same.Key))
-                .Select(same => Rate([.. same], same.Key)).Where(rate => rate.HasCases)],
+            Groups = isSplit ? RatesByGroup() : [],
             RepeatsUpgrades = kind == CaseKind.OldVersion && !cases.Any(windowed => WentWrong(windowed.Case))
-                && ofRole.GroupBy(windowed => (windowed.Run, windowed.Case.Node)).Any(node =>
-                    node.SkipWhile(windowed => windowed.Case.Kind != kind)
-                        .Any(windowed => windowed.Case.Kind == CaseKind.Upgrade
-                        && windowed.IsCounted)),
+                && ofRole.GroupBy(windowed => (windowed.Run, windowed.Case.Node)).Any(IsUpgradedLater),
         };
+
+        KindRate[] RatesByGroup() => [.. cases.GroupBy(windowed => windowed.Case.Group!.Value)
+            .OrderBy(sameGroup => Rank(sameGroup.Key))
+            .Select(sameGroup => Rate([.. sameGroup], sameGroup.Key)).Where(rate => rate.HasCases)];
+
+        bool IsUpgradedLater(IEnumerable<WindowedCase> casesOfNode) => casesOfNode
+            .SkipWhile(windowed => windowed.Case.Kind != kind)
+            .Any(windowed => windowed.Case.Kind == CaseKind.Upgrade && windowed.IsCounted);
 
         KindRate Rate(WindowedCase[] items, CaseGroup? group) => Pooled(kind, items) with
         {
@@ -90,11 +93,13 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
     /// Returns <c>reason</c>, which says why a rate must be zero, or null if the runs contradict it. They can, because
     /// a run's configuration does not tell whether a version boundary is announced in time.
     /// </summary>
-    internal static StructuralZero? Confirmed(StructuralZero? reason, IEnumerable<WindowedCase> cases) =>
-        cases.Any(windowed => reason == StructuralZero.SameRules
-            ? windowed.Case.Divergence is not null : WentWrong(windowed.Case))
-            ? null
-            : reason;
+    internal static StructuralZero? Confirmed(StructuralZero? reason, IEnumerable<WindowedCase> cases)
+    {
+        // If all images have the same rules, exposure is harmless, and only a divergence contradicts the reason.
+        bool isContradicted = cases.Any(windowed =>
+            reason == StructuralZero.SameRules ? windowed.Case.Divergence is not null : WentWrong(windowed.Case));
+        return isContradicted ? null : reason;
+    }
 
     /// <summary>
     /// The sort key for the rates in <c>Groups</c>. The risky combinations come first: a new image on an old node
@@ -102,10 +107,10 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
     /// </summary>
     internal static int Rank(CaseGroup group) => group switch
     {
-        (true, not false) => 0,
-        (false, false) => 1,
-        (false, _) => 2,
-        (true, _) => 3,
+        (IsImageNew: true, IsStateOld: not false) => 0,
+        (IsImageNew: false, IsStateOld: false) => 1,
+        (IsImageNew: false, IsStateOld: _) => 2,
+        (IsImageNew: true, IsStateOld: _) => 3,
     };
 
     internal static bool WentWrong(DivergenceCase nodeCase) => nodeCase is not { Divergence: null, Exposure: null };

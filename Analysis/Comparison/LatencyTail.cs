@@ -4,15 +4,14 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The waits beyond a high quantile in a set's typical run, taken to fall off exponentially. A value is NaN if
-/// the runs did not measure what it needs.</summary>
+/// <summary>Models the latencies beyond a high quantile in a set's median run as an exponential tail. A value is NaN if the runs did not measure what it needs.</summary>
 /// <param name="Period">Null for the whole run.</param>
 internal sealed record LatencyTail(PeriodMetric Quantile, Period? Period, IReadOnlyList<Measurement> Runs)
 {
-    /// <summary>The scales from the median to p90 and p99: the natural logarithms of 5 and 50.</summary>
+    /// <summary>An exponential distribution's p90 and p99 lie ln 5 and ln 50 scales above its median.</summary>
     private const double ToP90 = 1.609, ToP99 = 3.912;
 
-    /// <summary>In seconds. It is estimated from the distance between the median and the quantile.</summary>
+    /// <summary>The exponential's scale, estimated from the distance between the median and the quantile.</summary>
     public double Scale
     {
         get
@@ -27,7 +26,7 @@ internal sealed record LatencyTail(PeriodMetric Quantile, Period? Period, IReadO
     /// <summary>The length of the period.</summary>
     public double Seconds => Typical(SecondsOf);
 
-    /// <summary>Null unless the metric is a latency's quantile above the median.</summary>
+    /// <summary>The tail of a metric; null unless it is a latency's quantile above the median.</summary>
     public static LatencyTail? Of(string metric, IReadOnlyList<Measurement> runs)
     {
         bool isWhole = PeriodMetrics.IsLatency(metric);
@@ -40,9 +39,9 @@ internal sealed record LatencyTail(PeriodMetric Quantile, Period? Period, IReadO
     public double WaitsIn(double seconds)
     {
         // One stall makes about a scale's worth of waits too long. Transactions may be further apart than that.
-        // LatencyKind lists the waits of blocks before those of transactions.
-        double apart = Quantile.Kind < LatencyKind.TxSubmission ? Scale
-            : Math.Max(Scale, 1 / Typical(run => run[PipelineMetrics.Throughput.Name]));
+        bool isOfTransactions = Quantile.Kind >= LatencyKind.TxSubmission;
+        double apart =
+            isOfTransactions ? Math.Max(Scale, 1 / Typical(run => run[PipelineMetrics.Throughput.Name])) : Scale;
         return (1 - Quantile.Level) * seconds / apart;
     }
 

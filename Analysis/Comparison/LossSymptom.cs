@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>The symptoms of what clients suffer: refused, lost or late transactions, and failed scripts.</summary>
 internal static class LossSymptom
 {
-    /// <summary>A larger share of a run's worst two minutes is a symptom.</summary>
+    /// <summary>If a larger share of calls fails in a run's worst two minutes, that is a symptom.</summary>
     /// <remarks>A convention. A symptom counts against a set, which a few stray losses should not.</remarks>
     public const double LargestShare = 0.1;
 
@@ -14,7 +14,8 @@ internal static class LossSymptom
 
     public static bool IsIn(LossWindow? worst) => worst?.Share > LargestShare;
 
-    /// <summary>Full pools are the cause if their drops alone would be a symptom, or are half of the share.</summary>
+    /// <summary>The symptom of unsealed transactions, with its cause: full pools, a stall, or whatever else happened then.</summary>
+    /// <remarks>Full pools are the cause if their drops alone would be a symptom, or are half of the unsealed share.</remarks>
     /// <param name="stall">The run's most severe halt or stall; null for none.</param>
     public static RunSymptom DescribeTransactions(Measurement run, Health health, RunSymptom? stall)
     {
@@ -29,6 +30,7 @@ internal static class LossSymptom
         return symptom with { Cause = FindOwnCause(run, health, share), IsConsequence = run.ForkedSince is not null };
     }
 
+    /// <summary>The symptom of failed scripts, which a stall in their worst two minutes explains.</summary>
     /// <param name="stall">The run's most severe halt or stall; null for none.</param>
     public static RunSymptom DescribeScripts(Measurement run, Health health, RunSymptom? stall)
     {
@@ -41,10 +43,11 @@ internal static class LossSymptom
         };
     }
 
+    /// <summary>Whether a stall overlaps a window; true if the time of either is unknown.</summary>
     private static bool HasStallIn(LossWindow window, Health health) =>
         window.During is null || health.Stalls.Any(stall => stall.During is not { } during || window.Overlaps(during));
 
-    /// <summary>A stall is the cause if it lies in the worst two minutes, and leaves no symptom unexplained.</summary>
+    /// <summary>Whether a stall lies in the worst two minutes, and the losses that it leaves unexplained are too few for a symptom. Without the data to tell, it is assumed to.</summary>
     private static bool Explains(RunSymptom stall, Measurement run, Health health)
     {
         if (!Symptoms.AreStored(run) || health.End is not { } end) return true;
@@ -55,7 +58,7 @@ internal static class LossSymptom
         return health.UnsealedShare - Backlog * stalled / end.TotalSeconds <= LargestShare;
     }
 
-    /// <summary>Only what happened in the worst two minutes can have caused their losses.</summary>
+    /// <summary>The longest disruption or largest overload in the worst two minutes, or else the commonest reason for a loss.</summary>
     private static Blocker? FindOwnCause(Measurement run, Health health, double share)
     {
         LossWindow worst = health.WorstLoss!.Value;
@@ -67,7 +70,7 @@ internal static class LossSymptom
             ?? FindCommonestLoss(health, share);
     }
 
-    /// <summary>Null unless losses are half of the unsealed share.</summary>
+    /// <summary>The cause behind most losses; null unless refused and lost transactions are half of the unsealed share.</summary>
     private static Blocker? FindCommonestLoss(Health health, double share)
     {
         if (health.Fates is not { Losses: [var commonest, ..] } fates || fates.FailedShare < share / 2) return null;
@@ -79,6 +82,6 @@ internal static class LossSymptom
             LossReason.ConsensusNodesStopped or LossReason.GuaranteeNotReceived => StallCause.LostGuarantees,
             _ => null,
         };
-        return cause is { } known ? new Blocker(known, 0, []) : null;
+        return cause is { } known ? new Blocker(known, Height: 0, Nodes: []) : null;
     }
 }

@@ -4,16 +4,15 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Merges what a run's observers recorded into one entry for each stall.</summary>
-/// <remarks>A run's health has the long stalls and their plans. An upgrade's timeline has every stall from 10 s, and
-/// the disruptions have the causes of the longest. The first of these that has a stall gives its period.</remarks>
+/// <remarks>There are three sources. A run's health has the long stalls, with their planned lengths. An upgrade's timeline has every stall from 10 s, and the disruptions have the causes of the longest. The first of these that has a stall gives its period.</remarks>
 internal static class MergedStalls
 {
-    /// <summary>A run's stalls with their causes and endings, not yet judged. Those that begin together are in the
-    /// order of <see cref="StalledStage"/>.</summary>
+    /// <summary>A run's stalls with their causes and endings, but without the verdict on which are halts. Those that begin together are in the order of <see cref="StalledStage"/>.</summary>
     public static RunStall[] FindAll(Measurement run)
     {
         Health health = HealthIndicators.Compute(run);
         Stall[] repaired = [.. health.Repairs.Select(during => Period(run, StalledStage.Sealing, during))];
+        // The merged list begins with the stalls of the health.
         return [.. Merge(run).Select((stall, i) =>
                 Entry(run, stall, repaired) with { IsInHealth = i < health.Stalls.Count })
             .OrderBy(stall => (stall.Simulated.From, stall.Stage))];
@@ -46,15 +45,20 @@ internal static class MergedStalls
 
     private static bool MayExplain(Disruption disruption, Stall stall)
     {
-        if (stall.From is null) return disruption.Stage == stall.Stage
-            && (!disruption.IsStall || disruption.During.Until is null == stall.IsOpen);
-        // A blocker of execution shows as one of sealing.
+        // Of some old records' stalls, only the length is known.
+        if (stall.From is null)
+        {
+            bool isOpen = disruption.During.Until is null;
+            return disruption.Stage == stall.Stage && (!disruption.IsStall || isOpen == stall.IsOpen);
+        }
+
+        // What blocks execution is recorded as a disruption of sealing.
         return stall.Overlaps(disruption.During)
             && (disruption.Stage == stall.Stage || stall.Stage.Follows(disruption.Stage)
                 || (stall.Stage is StalledStage.Execution && disruption.IsStall));
     }
 
-    /// <summary>The repair of a sealing stall also ends the stall of an earlier stage that lay behind it.</summary>
+    /// <summary>How a stall ended. The repair of a sealing stall also ends the stall of an earlier stage that caused it.</summary>
     private static StallEnding EndingOf(Stall stall, Disruption? cause, Stall[] repaired)
     {
         if (stall.IsOpen) return StallEnding.Open;
@@ -65,7 +69,7 @@ internal static class MergedStalls
         return wasRepaired ? StallEnding.Repaired : StallEnding.Resumed;
     }
 
-    /// <summary>The timeline's execution is left out, as it also stalls while a single node executes.</summary>
+    /// <summary>The stalls of finalization and sealing in an upgrade's timeline. Its execution is left out, as that also stalls while a single node executes.</summary>
     private static IEnumerable<Stall> OfTimeline(Measurement run) =>
         from timeline in run.Upgrade?.Layers ?? []
         where timeline.Name is "finality" or "sealing"
@@ -77,8 +81,10 @@ internal static class MergedStalls
 
     private static IEnumerable<Stall> AtEnd(Measurement run)
     {
-        if (run.Halted is { } halt) yield return Period(run, StalledStage.Finalization, new Outage(halt.Since, null));
-        if (run.UnsealedSince is { } since) yield return Period(run, StalledStage.Sealing, new Outage(since, null));
+        if (run.Halted is { } halt)
+            yield return Period(run, StalledStage.Finalization, new Outage(halt.Since, Until: null));
+        if (run.UnsealedSince is { } since)
+            yield return Period(run, StalledStage.Sealing, new Outage(since, Until: null));
     }
 
     private static Stall Period(Measurement run, Disruption disruption) =>
@@ -97,6 +103,7 @@ internal static class MergedStalls
         known.AddRange(added);
     }
 
+    /// <summary>Whether two records describe one stall: both last to the end of the run, or one covers most of the other.</summary>
     private static bool IsSame(Stall stall, Stall other)
     {
         if (stall.Stage != other.Stage) return false;

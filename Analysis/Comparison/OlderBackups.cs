@@ -6,12 +6,12 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The random restores of a run whose backups are older than its chain.</summary>
+/// <summary>The random restores of a run whose backups would be older than its first block.</summary>
 /// <remarks>A restored node then executes too few old blocks, and the run ends while such backups are still in use. So
 /// its simulated divergence is a lower bound, and the calculated risk adds the blocks that are missing.</remarks>
 internal sealed class OlderBackups
 {
-    /// <summary>Backups up to this age lose too little on a young chain to qualify a rate.</summary>
+    /// <summary>Backups up to this age miss so few blocks that a rate needs no caveat.</summary>
     public static readonly SimDuration Young = SimDuration.FromSeconds(600);
 
     /// <summary>The exposure before a divergence, and the harms that can follow one.</summary>
@@ -30,7 +30,8 @@ internal sealed class OlderBackups
         (this.run, this.plan) = (run, plan);
         Nodes = [.. rate.Nodes.Members.ToArray().Select(node => plan.Nodes[node].Role)
             .Where(role => role is Role.Execution or Role.Verification)
-            .Where(role => StructuralZeros.Find([plan], role, CaseKind.Restore, null) is null)];
+            .Where(role => StructuralZeros.Find([plan], role, CaseKind.Restore, group: null) is null)];
+        // Draws the seed's restores again, as the record lacks their backups' ages.
         EventScreen.OfRestores(plan, Role.Execution, new Window(SimTime.Zero, run.Upgrade!.End))!
             .AddDue(run.Key.Seed, restores);
     }
@@ -38,7 +39,7 @@ internal sealed class OlderBackups
     /// <summary>The role of each node that such a backup could make diverge.</summary>
     public IReadOnlyList<Role> Nodes { get; }
 
-    /// <summary>Null if the run holds its backups' age, or if no restore can make a node diverge.</summary>
+    /// <summary>A run's older backups; null if the run is as long before its activation as the oldest backup, or if no restore can make a node diverge.</summary>
     public static OlderBackups? Of(Measurement run, RunSpec? plan)
     {
         if (plan?.Upgrade?.Operators.Restores is not { } rate) return null;
@@ -48,11 +49,11 @@ internal sealed class OlderBackups
         return new OlderBackups(run, plan, rate) is { Nodes.Count: > 0 } older ? older : null;
     }
 
-    /// <summary>Whether the backups' whole age could raise a metric.</summary>
+    /// <summary>Whether a metric could be higher if the chain were as old as the backups.</summary>
     public static bool Understate(MetricDefinition metric, Measurement run) => !RatioOfSums.IsZero(run, metric.Name)
         && (DivergenceCaps.Metrics.Contains(metric) || Consequences.Contains(metric));
 
-    /// <summary>A case that might have diverged with the whole age is censored.</summary>
+    /// <summary>Marks an exposed restore that did not diverge as censored, as it might have on the missing blocks.</summary>
     public static WindowedCase Censor(WindowedCase windowed) =>
         windowed is { Outcome: CaseOutcome.NotDiverged, Case: { Kind: CaseKind.Restore, Exposure: not null } }
             ? windowed with { Outcome = CaseOutcome.Censored }
@@ -68,6 +69,7 @@ internal sealed class OlderBackups
         if (plan.Nodes[node].FirstEpoch > 0) return 0;
         DueEvent restore = restores.LastOrDefault(due => due.Node == node && due.At <= start.BeganAt);
         double seconds = Math.Max(0, restore.Age.TotalSeconds - restore.At.TotalSeconds);
+        // At the run's own block rate up to the activation.
         return (long)(seconds * height / passed.TotalSeconds);
     }
 }

@@ -16,7 +16,7 @@ internal static class OutageLength
     /// implies.
     /// </summary>
     public static double Unseen(IReadOnlyList<Measurement> runs) =>
-        Seen(runs) ?? runs.Max(run => run.PlannedOutage) ?? Planned(null, OperatorSpec.Assumed);
+        Seen(runs) ?? runs.Max(run => run.PlannedOutage) ?? Planned(runbook: null, OperatorSpec.Assumed);
 
     /// <summary>
     /// The mean length in seconds of repaired outages; null without any. It includes the runs under adverse conditions
@@ -43,7 +43,7 @@ internal static class OutageLength
     /// runbook.</summary>
     public static double Planned(Runbook? runbook, OperatorSpec operators)
     {
-        RecoveryPlan alert = (runbook ?? new Runbook(0)).Alert;
+        RecoveryPlan alert = (runbook ?? new Runbook(Release: 0)).Alert;
         return alert.For.TotalSeconds + Mean(alert.Diagnosis) + Mean(operators.SwapDelay) + Mean(operators.Downtime);
     }
 

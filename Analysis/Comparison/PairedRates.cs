@@ -3,10 +3,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Two sets' terms of a rate, paired by seed, and what their difference must allow for.</summary>
-/// <remarks>A seed without a case in either set says nothing about the rates, so it is no pair. The allowances for a
-/// run that the seeds missed are the two of <see cref="ClusteredRate"/>.</remarks>
-/// <param name="Pairs">None unless both sets have a case.</param>
+/// <summary>Pairs two sets' runs by seed for the difference in a rate, such as divergences per restart.</summary>
+/// <remarks>Each run is represented by its term of the rate (<see cref="RateTerms"/>). A seed without a case in either set says nothing about the rates, so it is no pair. Like <see cref="ClusteredRate"/>, the interval allows for two runs that the seeds may have missed: an average one at an extreme (<see cref="Min"/>, <see cref="Max"/>), and a large one (<see cref="Widened"/>).</remarks>
+/// <param name="Pairs">Empty unless both sets have a case.</param>
 /// <param name="Empty">Common seeds without a case.</param>
 internal sealed record PairedRates(Pair[] Pairs, int Empty, RateTerms Set, RateTerms Other)
 {
@@ -16,7 +15,7 @@ internal sealed record PairedRates(Pair[] Pairs, int Empty, RateTerms Set, RateT
     /// <summary>The difference of a worst-case pair of runs, in the other set's favour.</summary>
     public double Max => Set.Max - Other.Min;
 
-    /// <summary>Pairs two sets. Censoring cannot part sets with the same runs.</summary>
+    /// <summary>Pairs two sets. If all their runs are identical, the differences are exactly 0, despite any censoring.</summary>
     public static PairedRates Of(SetSample set, SetSample other, string metric)
     {
         (Measurement Own, Measurement Theirs)[] common = [.. RatioOfSums.Counted(set.Runs, metric)
@@ -27,21 +26,28 @@ internal sealed record PairedRates(Pair[] Pairs, int Empty, RateTerms Set, RateT
         var second = RateTerms.Of(runs.Select(pair => pair.Theirs), metric);
         bool isSame = runs.All(pair => pair.Own.Digest?.Equals(pair.Theirs.Digest) is true);
         Pair[] pairs = [.. first.Terms.Zip(second.Terms, (term, theirs) => isSame
-            ? new Pair(term.Value.Value, term.Value.Value, true) { AtWorst = (term.Value.Value, term.Value.Value) }
-            : new Pair(term.Value, theirs.Value, false) { AtWorst = (term.AtWorst, theirs.AtWorst) })];
+            ? IdenticalPair(term.Value.Value)
+            : new Pair(term.Value, theirs.Value, IsSameRun: false) { AtWorst = (term.AtWorst, theirs.AtWorst) })];
         return new PairedRates(pairs, common.Length - runs.Length, first, second);
+
+        static Pair IdenticalPair(double value) => new(value, value, IsSameRun: true) { AtWorst = (value, value) };
     }
 
     /// <summary>Widens a difference's interval for a large run that the seeds missed: either rate may be as far from 0
     /// and from 1 as its own interval always allows.</summary>
     /// <param name="pairs">The pairs behind the difference.</param>
-    public Estimate Widened(Estimate difference, IReadOnlyList<Pair> pairs) => difference with
+    public Estimate Widened(Estimate difference, IReadOnlyList<Pair> pairs)
     {
-        Low = Math.Min(difference.Low, Math.Min(pairs.Average(pair => pair.This.Value) - Other.Unseen,
-            1 - Set.Unseen - pairs.Average(pair => pair.AtWorst.Other))),
-        High = Math.Max(difference.High, Math.Max(Set.Unseen - pairs.Average(pair => pair.Other.Value),
-            pairs.Average(pair => pair.AtWorst.This) - (1 - Other.Unseen))),
-    };
+        double ifOtherRises = pairs.Average(pair => pair.This.Value) - Other.Unseen;
+        double ifSetFalls = 1 - Set.Unseen - pairs.Average(pair => pair.AtWorst.Other);
+        double ifSetRises = Set.Unseen - pairs.Average(pair => pair.Other.Value);
+        double ifOtherFalls = pairs.Average(pair => pair.AtWorst.This) - (1 - Other.Unseen);
+        return difference with
+        {
+            Low = Math.Min(difference.Low, Math.Min(ifOtherRises, ifSetFalls)),
+            High = Math.Max(difference.High, Math.Max(ifSetRises, ifOtherFalls)),
+        };
+    }
 }
 
 /// <summary>A rate split into one term for each run, so that it can be paired like any other metric.</summary>
@@ -59,21 +65,19 @@ internal sealed record RateTerms(
         Measurement[] all = RatioOfSums.Counted(runs, metric);
         RateCount[] counts = [.. all.Select(run => run.Counts![metric])];
         double total = counts.Sum(count => count.Total);
-        if (total == 0) return new RateTerms([], 0, 0, 0);
+        if (total == 0) return new RateTerms([], Min: 0, Max: 0, Unseen: 0);
         if (all.All(run => RatioOfSums.IsZero(run, metric)))
-            return new RateTerms([.. all.Select(run => (run.Key.Seed, (CensoredValue)0, 0.0))], 0, 0, 0);
+            return new([.. all.Select(run => (run.Key.Seed, (CensoredValue)0, 0.0))], Min: 0, Max: 0, Unseen: 0);
         double rate = counts.Sum(count => count.Events) / total;
         double worst = counts.Sum(count => count.AtWorst.Events) / total;
         double size = (double)counts.Length / counts.Count(count => count.Total > 0);
         return new RateTerms(
-            [
-                .. all.Zip(counts, (run, count) => (run.Key.Seed,
-                    new CensoredValue(Term(count, rate),
-                        count.Censored > 0 ? CensoringKind.AtLeast : CensoringKind.None),
-                    Term(count.AtWorst, worst))),
-            ],
-            worst - worst * size, rate + (1 - rate) * size,
-            ClusteredRate.Compute(counts.Select(count => (0, count.Total)))!.High);
+            [.. all.Zip(counts, (run, count) => (run.Key.Seed, ObservedTerm(count), Term(count.AtWorst, worst)))],
+            Min: worst - worst * size, Max: rate + (1 - rate) * size,
+            Unseen: ClusteredRate.Compute(counts.Select(count => (0, count.Total)))!.High);
+
+        CensoredValue ObservedTerm(RateCount count) =>
+            new(Term(count, rate), count.Censored > 0 ? CensoringKind.AtLeast : CensoringKind.None);
 
         double Term(RateCount count, double of) => of + (count.Events - of * count.Total) * counts.Length / total;
     }

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Estimates the <see cref="RateMetrics"/>.</summary>
+/// <summary>Estimates the <see cref="RateMetrics"/>, such as divergences per restart: all runs' events divided by all their cases.</summary>
 internal static class RatioOfSums
 {
     /// <summary>Whether a run's own rate is only a lower bound.</summary>
@@ -17,10 +17,11 @@ internal static class RatioOfSums
         (Measurement Run, RateCount Count)[] all = [.. Counted(runs, metric).Select(run => (run, run.Counts![metric]))];
         Frequency rate = Frequency.Of([.. all.Select(entry => (entry.Count.Events, entry.Count.Total))])
             .AtWorst([.. all.Select(entry => (entry.Count.AtWorst.Events, entry.Count.Total))]);
-        return Compute(rate, all.Sum(entry => entry.Count.Censored),
-            all.All(entry => IsZero(entry.Run, metric))) is { } estimate
-            ? estimate with { Unfinished = all.Count(entry => estimate.Span is not null && entry.Count.Censored > 0) }
-            : null;
+        int censoredCases = all.Sum(entry => entry.Count.Censored);
+        bool isZero = all.All(entry => IsZero(entry.Run, metric));
+        if (Compute(rate, censoredCases, isZero) is not { } estimate) return null;
+        int censoredRuns = estimate.Span is null ? 0 : all.Count(entry => entry.Count.Censored > 0);
+        return estimate with { Unfinished = censoredRuns };
     }
 
     /// <summary>The printed rate of an arm's cases as an estimate; null without a case.</summary>
@@ -53,6 +54,7 @@ internal static class RatioOfSums
         return shown with
         {
             IsRange = true,
+            // The range of the rate itself, from none to all of the censored cases having the event.
             Span = censored == 0 ? null : (shown.Value, (double)(rate.Events + censored) / rate.Total),
         };
     }

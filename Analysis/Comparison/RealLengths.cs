@@ -11,9 +11,7 @@ internal readonly record struct RealLength(CensoredValue Seconds, bool IsUnderst
 
 /// <summary>Converts the stalls of a compressed run to real time.</summary>
 /// <remarks>
-/// Compression shortens only the operators' waits, so a stall grows by what they lost: real = simulated − simulated
-/// wait + real wait. No exact rule exists for timeouts that back off while consensus nodes are offline, nor for an
-/// overlap of waits that compression left at their floor. Neither is stretched, and the result is a lower bound.
+/// Compression shortens only the operators' waits, so a stall grows by what they lost: real = simulated − simulated wait + real wait. No exact rule exists for timeouts that back off while consensus nodes are offline, nor for an overlap of waits that were compressed less than the schedule. Neither is stretched, and the result is a lower bound.
 /// </remarks>
 internal static class RealLengths
 {
@@ -29,10 +27,10 @@ internal static class RealLengths
     /// <summary>A stall's real length.</summary>
     public static RealLength Compute(Measurement run, Stall stall)
     {
-        (double seconds, bool isUnderstated) = run.Clock is { } clock ? Stretched(run, stall, clock)
-            : (stall.Length.TotalSeconds, false);
-        return new(new CensoredValue(seconds, stall.IsOpen || isUnderstated
-            ? CensoringKind.AtLeast : CensoringKind.None), isUnderstated);
+        (double seconds, bool isUnderstated) =
+            run.Clock is { } clock ? Stretched(run, stall, clock) : (stall.Length.TotalSeconds, false);
+        CensoringKind censoring = stall.IsOpen || isUnderstated ? CensoringKind.AtLeast : CensoringKind.None;
+        return new RealLength(new CensoredValue(seconds, censoring), isUnderstated);
     }
 
     /// <summary>The real seconds that the plan allows a stall.</summary>
@@ -46,8 +44,7 @@ internal static class RealLengths
     public static bool MayHideBackOff(Measurement run) => run.Clock is { } clock && HealthIndicators.Compute(run).Waits
         .Any(wait => wait.Effect is WaitEffect.BacksOff && clock.Shortens(wait.Kind));
 
-    /// <summary>The real seconds that compression cut from a spork's preparation, which a budget has as simulated.
-    /// </summary>
+    /// <summary>The real seconds that compression cut from a spork's preparation. A pause's budget holds only its simulated length.</summary>
     private static double CutFromPreparation(Measurement run, Stall stall)
     {
         if (run is not { Clock: { } clock, Health: { } health } || stall.During is not { } during) return 0;
@@ -59,7 +56,7 @@ internal static class RealLengths
     {
         double seconds = stall.Length.TotalSeconds;
         // Epoch fallback mode ends with a later epoch, and compression shortens epochs.
-        if (stall.Stage is StalledStage.Epochs) return (seconds, true);
+        if (stall.Stage is StalledStage.Epochs) return (seconds, IsUnderstated: true);
         if (run.Health is not { } health || run.Lacks(NotStored.RealStalls) || stall.During is not { } during)
             return (seconds, clock.Shortens(WaitKind.Downtime) || clock.Shortens(WaitKind.SwapDelay));
         (SimTime stretchedUntil, bool isUnderstated) = (SimTime.Zero, false);

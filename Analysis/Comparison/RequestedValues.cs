@@ -5,7 +5,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Measures the metrics that runs have only on request: the rates, and the counts per upgrade.</summary>
+/// <summary>Measures the metrics that a run has only if its scenario names them: the divergence rates, and the counts per upgrade.</summary>
 internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceWindow window)
 {
     private readonly CountedRun counted = CountedRun.Of(run, plan, window);
@@ -39,11 +39,12 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
             return [new MetricValue(metric.Name, (double)count.Events / Math.Max(1, count.Total))];
         int nodes = plan.Nodes.Count(node => node.Role == Role.Execution);
         if (UpgradeCounts.Count(counted, metric, nodes, IsRuledOut(metric.Name)) is not { } entry) return [];
-        // An unobserved node fails no expectation, so only CensoredValues marks that bound.
+        // Only a halt censors the value here. A node that was still to return must fail no expectation, so CensoredValues marks that bound where it matters.
         return [new MetricValue(metric.Name, entry.Value.Value,
             counted.IsCutShort ? entry.Value.Censoring : CensoringKind.None)];
     }
 
+    /// <summary>Whether the plan rules out every divergence that a metric counts, and the run does not contradict that.</summary>
     private bool IsRuledOut(string metric)
     {
         if (RateMetrics.Find(metric) is { } rate)
@@ -55,10 +56,13 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
 
         Role? ofNodes = ExposureMetrics.IsCount(metric) ? Role.Execution : RateMetrics.RoleOfShare(metric);
         return ofNodes is { } role
-            && HasReason(role, null, null, counted.Cases.Where(windowed => windowed.Case.Role == role));
+            && HasReason(role, kind: null, group: null, counted.Cases.Where(windowed => windowed.Case.Role == role));
     }
 
-    private bool HasReason(Role role, CaseKind? kind, CaseGroup? group, IEnumerable<WindowedCase> cases) =>
-        KindRate.Confirmed(StructuralZeros.Find(WindowValues.TookEffect(run) ? [plan] : [], role, kind, group), cases)
-            is not null;
+    private bool HasReason(Role role, CaseKind? kind, CaseGroup? group, IEnumerable<WindowedCase> cases)
+    {
+        // The plan says nothing about a run whose upgrade did not take effect.
+        RunSpec[] plans = WindowValues.TookEffect(run) ? [plan] : [];
+        return KindRate.Confirmed(StructuralZeros.Find(plans, role, kind, group), cases) is not null;
+    }
 }

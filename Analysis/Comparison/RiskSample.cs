@@ -3,22 +3,21 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>What the release of a height-coordinated upgrade changes, and the chain that it meets, in real terms.
-/// </summary>
+/// <summary>The inputs of the formula for a rejoining node's risk, without time compression: what the release of a height-coordinated upgrade changes, and the chain's rate and load.</summary>
 /// <param name="Share">The share of changed chunks.</param>
 /// <param name="SystemShare">The same for the system chunk, of which every block has one.</param>
 /// <param name="BlockSeconds">The target view time.</param>
 /// <param name="Load">Transactions per thousand seconds, which set the number of chunks.</param>
 internal sealed record RealChange(double Share, double SystemShare, double BlockSeconds, long Load);
 
-/// <summary>An exposed start, and how far the node was behind the activation.</summary>
+/// <summary>A start at which a node ran the new image on blocks from before the activation, and how far behind it was.</summary>
 /// <param name="SecondsBehind">The real blocks up to the activation height that it had not yet executed with this
 /// image, at the target view time.</param>
 internal sealed record ExposedStart(WindowedCase Start, double SecondsBehind)
 {
     public bool HasDiverged => Start.Outcome is CaseOutcome.Diverged;
 
-    /// <inheritdoc cref="ArmRuns.Cell"/>
+    /// <summary>The label of the arm's point in a sweep; empty without a sweep.</summary>
     public string Cell { get; init; } = "";
 
     /// <summary>The time offline, if the start ends an outage that lasts until the activation.</summary>
@@ -48,14 +47,17 @@ internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart>
     public static long? BlocksBehind(DivergenceCase start, Measurement run)
     {
         if (run.Upgrade!.Changes is not [{ Height: { } activation }]) return null;
-        if (start.StateHeight + 1 is not { } next || next >= activation) return null;
-        ulong until = ulong.Min(activation, CountedRun.TriedAbove(start, run) + 1 ?? activation);
+        if (start.StateHeight is not { } stateHeight || stateHeight + 1 >= activation) return null;
+        ulong next = stateHeight + 1;
+        ulong? firstAlreadyExecuted = CountedRun.TriedAbove(start, run) + 1;
+        ulong until = ulong.Min(activation, firstAlreadyExecuted ?? activation);
         return long.Max(0, (long)until - (long)next);
     }
 
     private static IEnumerable<ExposedStart> StartsOf(Measurement run, CountedRun counted, ArmRuns arm)
     {
         double secondsPerBlock = arm.Change!.BlockSeconds * (run.Clock?.Factor ?? 1);
+        // Restarts without a mean uptime are a single planned outage.
         SimDuration? offline =
             arm.Plans is [{ Upgrade.Operators.Restarts: { MeanUptime: null } once }, ..] ? once.Lasting : null;
         return from start in counted.CasesOf(ExposureMetrics.Risk)

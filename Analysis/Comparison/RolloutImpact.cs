@@ -14,8 +14,7 @@ internal sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, Si
     /// </summary>
     public static readonly SimDuration Settling = SimDuration.FromSeconds(120);
 
-    /// <summary>The reference is the network just before the rollout, and not its whole past. The length is a
-    /// convention.</summary>
+    /// <summary>The longest period before a rollout: the reference is the network just before it, and not its whole past. The length is a convention.</summary>
     private static readonly SimDuration LongestBefore = SimDuration.FromSeconds(300);
 
     /// <summary>
@@ -104,12 +103,10 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
         Measurement[] live = [.. whole.Where(run => early(run).Timed > 0 && late(run).Timed > 0)];
         Measurement[] sealing = [.. live.Where(run =>
             before(run).Finalized > 0 && early(run).Finalized > 0 && late(run).Finalized > 0)];
+        const int SecondsPerMinute = 60;
         double[] trends = [.. sealing.Select(run =>
-            (late(run).Lag - early(run).Lag) * 60 / (middle - periods.AfterFrom).TotalSeconds)];
+            (late(run).Lag - early(run).Lag) * SecondsPerMinute / (middle - periods.AfterFrom).TotalSeconds)];
         double? trend = TrendOf(trends);
-        CensoringKind OfSealing(Measurement run) => trend > 0 || run.UnsealedSince < periods.AfterUntil
-            ? CensoringKind.AtLeast
-            : trend < 0 ? CensoringKind.AtMost : CensoringKind.None;
         MeasureImpact?[] measures =
         [
             OfTransactions(ChangeMeasure.TransactionFinality, _ => CensoringKind.None),
@@ -131,6 +128,13 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
             Steepest = trends.Length == 0 ? null : sealing[Array.IndexOf(trends, trends.Max())].Key,
             GrowingRuns = trends.Count(value => value >= MinTrend),
         };
+
+        // A lag that still grows, or a stall of sealing, makes the value a lower bound, and a shrinking lag an upper one.
+        CensoringKind OfSealing(Measurement run)
+        {
+            if (trend > 0 || run.UnsealedSince < periods.AfterUntil) return CensoringKind.AtLeast;
+            return trend < 0 ? CensoringKind.AtMost : CensoringKind.None;
+        }
 
         MeasureImpact? OfTransactions(ChangeMeasure measure, Func<Measurement, CensoringKind> bound)
         {

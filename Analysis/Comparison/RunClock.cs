@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <remarks>
 /// Operators' schedules are compressed evenly, so most times are multiplied by the factor. The protocol is not: a stall
 /// takes its real length, and the blocks around an upgrade height may run in real time. After such a period the clock
-/// jumps to the operators' schedule again, so that it shifts no later event.
+/// jumps to the operators' schedule again, so that it shifts no later event. The result is a piecewise linear map from simulated to real time, through points called knots.
 /// </remarks>
 internal sealed class RunClock
 {
@@ -31,14 +31,16 @@ internal sealed class RunClock
                 && period.During.Until <= joined.Until)]);
             double anchor = activation?.TotalSeconds is { } at && from <= at && at <= until ? at : from;
             Resume(from);
+            // Put the anchor on the schedule, unless the clock would then run backwards.
             double shift = Math.Max(anchor * factor - Between(inner, anchor), knots[^1].Real - inner[0].Real);
             knots.AddRange(inner.Select(knot => knot with { Real = knot.Real + shift }));
             Resume(until);
         }
 
+        // A last knot on the schedule gives the slope for all later times.
         Resume(knots[^1].Real / factor + 1);
 
-        // A clock that is ahead of the schedule waits for it.
+        // Adds a knot on the schedule at a simulated time. A clock that is ahead of the schedule waits for it.
         void Resume(double at)
         {
             (double last, double real) = knots[^1];
@@ -87,7 +89,7 @@ internal sealed class RunClock
                                  && wait.BearsOn(disruption.Stage, disruption.During)
                              let stall = new Stall(disruption.Stage, wait.From, wait.Until - wait.From, IsOpen: false)
                              select (wait.During, RealLengths.Compute(run, stall).Seconds.Value));
-            // What the end of a stall sets off follows it at once.
+            // What the end of a stall sets off follows at once, so the next seconds are not stretched.
             periods.Add(InRealTime(until, until + StageProgress.Tolerance));
         }
 
@@ -107,8 +109,7 @@ internal sealed class RunClock
             : from.Real + (to.Real - from.Real) * (at - from.Simulated) / (to.Simulated - from.Simulated);
     }
 
-    /// <summary>Gives overlapping periods their real lengths. The shortest go first, as one wait may end several.
-    /// </summary>
+    /// <summary>Knots that give overlapping periods their real lengths. The shortest are stretched first, as one wait may lie within several stalls.</summary>
     private static Knot[] Stretched((Outage During, double Real)[] periods)
     {
         (double From, double Until, double Real)[] spans =
@@ -120,10 +121,10 @@ internal sealed class RunClock
         {
             (double start, double end) = (Between(points, from), Between(points, until));
             if (end == start || real <= end - start) continue;
-            points = [.. points.Select(knot => knot with
-            {
-                Real = knot.Real + (real - (end - start)) * Math.Clamp((knot.Real - start) / (end - start), 0, 1),
-            })];
+            // Knots within the period move in proportion, and later ones by the whole extra time.
+            double extra = real - (end - start);
+            points = [.. points.Select(knot =>
+                knot with { Real = knot.Real + extra * Math.Clamp((knot.Real - start) / (end - start), 0, 1) })];
         }
 
         return points;

@@ -16,14 +16,15 @@ internal enum StallEnding : byte
     Open,
 }
 
-/// <summary>An entry of a run's list of stalls, in real time.</summary>
+/// <summary>One stall of a run, in real time, with its cause and its classification.</summary>
+/// <remarks>A stall is a halt if it needed a repair or ended the run, an outage if it lasted a minute longer than planned, and otherwise a planned pause or a short stall. <see cref="RunStalls"/> lists and classifies them.</remarks>
 /// <param name="Simulated">The period as it was recorded.</param>
 internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding Ending)
 {
     /// <summary>The real seconds from which a stall is an outage.</summary>
     public static readonly double Minute = EndedOutages.Shortest.TotalSeconds;
 
-    /// <summary>A planned length ends when the nodes are back. They then catch up before a stage resumes.</summary>
+    /// <summary>The allowance beyond a planned length, which ends when the nodes are back: they catch up before a stage resumes.</summary>
     private const double SecondsToResume = 20;
 
     public StalledStage Stage => Simulated.Stage;
@@ -31,10 +32,10 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>When it began; null if only its length is stored.</summary>
     public SimTime? Start => Simulated.From is { } from ? RunClock.RealTime(Run, from) : null;
 
-    /// <summary>The length that reports give.</summary>
+    /// <summary>The length that reports give. For a permanent stall, it is all the real time until the run's end.</summary>
     public RealLength Length => IsPermanent ? RealLengthToEnd() : OwnLength;
 
-    /// <summary>Its length by the waits that held it up. Thresholds and metrics use this one.</summary>
+    /// <summary>The simulated length, with the operators' waits in it stretched to real time. Thresholds and metrics use this one.</summary>
     public RealLength OwnLength { get; } = RealLengths.Compute(Run, Simulated);
 
     /// <summary>Whether it is, or follows, a halt that outlasted all that operators did until the run ended.</summary>
@@ -43,14 +44,12 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>What held it up for longest: in its own stage, or else in a neighbouring one.</summary>
     public Disruption? Disruption { get; init; }
 
-    /// <summary>Null if nothing was identified or stored.</summary>
+    /// <summary>The stall's cause; null if none was identified or stored.</summary>
     public Blocker? Cause => (OfExecution ?? Disruption)?.Obstacle;
 
-    /// <summary>Execution may stop for a reason of its own while sealing waits for an earlier block.</summary>
-    private Disruption? OfExecution => Stage is StalledStage.Execution
-        ? Disruption?.OfExecution?.FirstOrDefault(
-            disruption => disruption.During.From <= Middle && !(disruption.During.Until < Middle))
-        : null;
+    /// <summary>For a stall of execution, the disruption with its own cause: execution may stop for one reason while sealing waits for an earlier block for another.</summary>
+    private Disruption? OfExecution =>
+        Stage is StalledStage.Execution ? Disruption?.OfExecution?.FirstOrDefault(CoversMiddle) : null;
 
     private SimTime? Middle => Simulated.From + Simulated.Length.Times(1, 2);
 
@@ -62,7 +61,7 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>The more severe symptom that explains it; null for none.</summary>
     public SymptomKind? Follows { get; init; }
 
-    /// <summary>Whether the run's health has it, and so knows how much of it was planned.</summary>
+    /// <summary>Whether the stall is among those of the run's <see cref="Health"/>, which alone know how much of a stall was planned.</summary>
     public bool IsInHealth { get; init; }
 
     public bool IsOpen => Ending is StallEnding.Open;
@@ -110,6 +109,9 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     };
 
     public bool Overlaps(RunStall other) => Simulated.Overlaps(other.Simulated.During);
+
+    private bool CoversMiddle(Disruption disruption) =>
+        disruption.During.From <= Middle && !(disruption.During.Until < Middle);
 
     private RealLength RealLengthToEnd()
     {

@@ -6,8 +6,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A run's one list of stalls. It decides which are halts; all that reports a stall is a filter on it.
-/// </summary>
+/// <summary>Lists a run's stalls, and decides which are halts and which only follow from another. Every report of a stall is a filter on this list.</summary>
+/// <remarks>A halt is a stall of finalization or sealing that needed a repair, or lasts to the end of the run (is open). An outage is a stall that lasts a real minute beyond its plan.</remarks>
 internal static class RunStalls
 {
     /// <summary>The age from which a stall that has not ended counts as a halt in a run with an upgrade. Shorter ones
@@ -50,7 +50,7 @@ internal static class RunStalls
         .GroupBy(stall => (stall.Stage, stall.IsPlanned))
         .Select(same => same.MaxBy(stall => stall.Length.Seconds.Value)!);
 
-    /// <summary>Whether a run halted. A run of which only the metrics are known has no stalls to ask.</summary>
+    /// <summary>Whether a run halted. A run without stored stalls is judged by its metrics.</summary>
     public static bool HasHalt(Measurement run)
     {
         bool hasStalls = FindAll(run).Any(stall => stall is { CanHalt: true, Simulated.From: not null });
@@ -60,8 +60,8 @@ internal static class RunStalls
     /// <summary>Whether a stall is a halt that the run's observers saw last to its end. The run's metrics then cover
     /// only the time before.</summary>
     public static bool CensorsMetrics(RunStall stall) => stall is { IsOpen: true, Simulated.From: not null }
-        && stall is { Stage: StalledStage.Finalization, Run.Halted: not null }
-            or { Stage: StalledStage.Sealing, Run.UnsealedSince: not null };
+        && stall is ({ Stage: StalledStage.Finalization, Run.Halted: not null }
+            or { Stage: StalledStage.Sealing, Run.UnsealedSince: not null });
 
     /// <summary>Whether a stall is a halt at the end of the run, whatever its divergence window.</summary>
     /// <remarks>The observers alone would miss a late stall during a rollout, as they give the network time to resume
@@ -75,7 +75,7 @@ internal static class RunStalls
     {
         if (stall.IsHalt || stall.Follows is not null) return false;
         if (stall.IsOutage) return true;
-        // A long blocker of collection stalled nothing unless transactions waited, and other access nodes may serve.
+        // A long disruption of collection is a stall only if the health shows that transactions waited. Nor is an unavailable access node one, as others may serve.
         if (stall.Stage is StalledStage.Collection)
         {
             return stall.IsInHealth || (stall.Length.Seconds.Value < RunStall.Minute
@@ -100,12 +100,11 @@ internal static class RunStalls
         });
     }
 
-    /// <summary>Any other open stall may be a few timeouts that the run's end cut short. Compression does not shorten
-    /// those.</summary>
+    /// <summary>Whether a stall is a halt that lasts to the end, or an open outage beside one. Any other open stall may be a few timeouts that the run's end cut short, which compression does not shorten.</summary>
     private static bool IsPermanent(RunStall stall, RunStall[] all) =>
         CensorsMetrics(stall) || (stall is { IsOpen: true, IsOutage: true } && all.Any(CensorsMetrics));
 
-    /// <summary>Sealing stalls whenever finalization halts. That is no second halt.</summary>
+    /// <summary>Whether a stall is a halt. Sealing stalls whenever finalization halts, which is no second halt.</summary>
     private static bool IsHalt(RunStall stall, RunStall[] all)
     {
         if (!stall.CanHalt || stall.Ending is StallEnding.Resumed) return false;
@@ -128,6 +127,7 @@ internal static class RunStalls
     private static bool IsUnsealedAfterHalt(Measurement run) =>
         run[WindowMetrics.Halted.Name] > 0 && DivergenceMetrics.DowntimeOf(run)?.Censoring is not CensoringKind.None;
 
+    /// <summary>The halt or the earlier stage's outage that explains a stall; null for none.</summary>
     private static SymptomKind? Explanation(RunStall stall, RunStall[] severe)
     {
         if (stall.IsHalt || stall.Stage is StalledStage.Collection) return null;

@@ -40,7 +40,7 @@ internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom>
 {
     public IEnumerable<Measurement> Runs => Each.Select(symptom => symptom.Run);
 
-    /// <summary>The largest.</summary>
+    /// <summary>The symptom with the largest size.</summary>
     public RunSymptom Worst => Each.MaxBy(symptom => Math.Abs(symptom.Size?.Value ?? 0))!;
 
     /// <summary>Whether more severe symptoms explain it in every affected run.</summary>
@@ -48,8 +48,7 @@ internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom>
 
     public bool FollowsDivergence => Each.All(symptom => symptom.FollowsDivergence);
 
-    /// <summary>Whether a table can leave it out. A stall that ends says little about the transactions that it cost.
-    /// </summary>
+    /// <summary>Whether a table can leave it out as a consequence. Unsealed transactions are implied only by a halt, as a stall that ends says little about how many it cost.</summary>
     public bool IsImplied => IsConsequence
         && (Kind is not SymptomKind.UnsealedTransactions || Each.All(symptom => Harm.Halt.IsIn(symptom.Run)));
 }

@@ -21,8 +21,12 @@ internal readonly record struct RunsWithAny(int Affected, int Censored, int Runs
     };
 
     /// <summary>Counts the affected and censored runs; null without runs.</summary>
-    public static RunsWithAny? Of(IReadOnlyList<CensoredValue> counts) => counts.Count == 0 ? null : new(
-        counts.Count(count => count.Value != 0), counts.Count(count => count is { Value: 0, High: > 0 }), counts.Count);
+    public static RunsWithAny? Of(IReadOnlyList<CensoredValue> counts)
+    {
+        if (counts.Count == 0) return null;
+        return new RunsWithAny(Affected: counts.Count(count => count.Value != 0),
+            Censored: counts.Count(count => count is { Value: 0, High: > 0 }), counts.Count);
+    }
 }
 
 /// <summary>

@@ -4,10 +4,11 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Decides whether a run is off schedule: by its drift if that has a verdict, and otherwise by its error
-/// against true time. An error from wrong clocks always counts, as no drift shows it.</summary>
+/// <summary>Decides whether a run is off its epoch schedule.</summary>
+/// <remarks>There are two signs. The drift is the share by which views miss their target while cruise control is saturated. The error is how late the run ends in true time, and counts only if the drift could not be judged. An error from wrong clocks always counts, as no drift shows it.</remarks>
 internal static class ScheduleSymptom
 {
+    /// <summary>The symptom of being off schedule; null for none. A halt, or a stall that made the run late, makes it a consequence.</summary>
     /// <param name="moreSevere">The run's other symptoms.</param>
     /// <param name="setDrifts">False if the set's other runs make up the time that this one lost.</param>
     public static RunSymptom? Detect(Measurement run, Health health, List<RunSymptom> moreSevere, bool setDrifts)
@@ -38,10 +39,12 @@ internal static class ScheduleSymptom
     {
         if (run is not { Clock: null, Health: { Drift: { } drift, End: { } end } }) return null;
         if (run.Find(EpochEnds.WorstError.Name) is not { } error) return null;
-        return error.Value / (drift * end.TotalSeconds) >= 0.5 ? error : (CensoredValue?)null;
+        double driftedSeconds = drift * end.TotalSeconds;
+        if (error.Value / driftedSeconds >= 0.5) return error;
+        return null;
     }
 
-    /// <summary>Takes the verdicts on the schedule from a run that has none.</summary>
+    /// <summary>Removes all values about the schedule, for a run without cruise control.</summary>
     public static Measurement WithoutSchedule(Measurement run) => run with
     {
         HasNoSchedule = true,

@@ -41,10 +41,16 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
     public static SetEstimate Of(SetSample set, MetricDefinition metric)
     {
         IReadOnlyList<CensoredValue> runs = set.Values(metric.Name);
-        Estimate? estimate = metric.IsWindowMetric ? InWindow(set, metric)
-            : metric.CountsCases ? Cases(runs, metric.Unit) : Median.Compute(runs, metric.Unit);
-        var mean = PairedSample.Of(!RateMetrics.Has(metric.Name) ? runs
-            : [.. RateTerms.Of(set.Runs, metric.Name).Terms.Select(term => term.Value)]);
+        Estimate? estimate = metric switch
+        {
+            { IsWindowMetric: true } => InWindow(set, metric),
+            { CountsCases: true } => Cases(runs, metric.Unit),
+            _ => Median.Compute(runs, metric.Unit),
+        };
+        // A rate's mean is that of its runs' terms, which weigh each run by its cases.
+        var mean = PairedSample.Of(RateMetrics.Has(metric.Name)
+            ? [.. RateTerms.Of(set.Runs, metric.Name).Terms.Select(term => term.Value)]
+            : runs);
         bool hasNoMean = set.Runs.Any(run => EndlessQuantiles.InRun(run, metric.Name) is not null);
         return new SetEstimate(set.Name, set.Runs.Count, EndlessQuantiles.Marked(estimate, set.Runs, metric.Name))
         {
@@ -67,12 +73,16 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
     /// interval.
     /// </summary>
     /// <param name="margin">The equivalence margin; null for none.</param>
-    public static CensoredValue? Beside(Estimate median, PairedSample runs, double? margin) =>
-        median.Censoring == CensoringKind.None && runs.Censoring != CensoringKind.InPart
-            && Math.Abs(runs.Mean - median.Value) > Math.Max(margin ?? 0, Estimate.Rounding * Math.Abs(median.Value))
-            && !(median.Low < Math.Min(runs.Mean, median.Value) && Math.Max(runs.Mean, median.Value) < median.High)
-            ? new CensoredValue(runs.Mean, runs.Censoring)
-            : null;
+    public static CensoredValue? Beside(Estimate median, PairedSample runs, double? margin)
+    {
+        if (median.Censoring != CensoringKind.None || runs.Censoring == CensoringKind.InPart) return null;
+        bool isBeyondMargin =
+            Math.Abs(runs.Mean - median.Value) > Math.Max(margin ?? 0, Estimate.Rounding * Math.Abs(median.Value));
+        bool areBothInsideInterval =
+            median.Low < Math.Min(runs.Mean, median.Value) && Math.Max(runs.Mean, median.Value) < median.High;
+        if (!isBeyondMargin || areBothInsideInterval) return null;
+        return new CensoredValue(runs.Mean, runs.Censoring);
+    }
 
     /// <summary>
     /// Estimates the mean of a metric of the observation window. A proportion gets a <c>ClusteredRate</c> interval,
@@ -82,6 +92,7 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
     {
         if (RateMetrics.Has(metric.Name)) return RatioOfSums.Compute(set.Runs, metric.Name);
         IReadOnlyList<CensoredValue> runs = set.Values(metric.Name);
+        // The size of a rare run that the seeds may have missed; 0 if the metric is zero by construction.
         double ceiling = set.Ceiling(metric);
         if (ExposureMetrics.IsCount(metric.Name) && set.ExecutionNodes is { } nodes)
         {
@@ -101,11 +112,15 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
             Unfinished = censored,
         };
 
-        Estimate? Compute(double[] values) => metric.Unit is "share" && ceiling > 0 && metric != WindowMetrics.HaltRisk
-            ? ClusteredRate.OfShares(values, max) is { } rate ? rate with { IsRange = true } : null
-            : values.Any(double.IsInfinity) ? new Estimate(Value: 0, Low: 0, double.PositiveInfinity, metric.Unit,
-                values.Length)
-            : CensoredMean.Compute(values, 0, values.Append(ceiling).Max(), metric.Unit);
+        Estimate? Compute(double[] values)
+        {
+            bool isProportion = metric.Unit is "share" && ceiling > 0 && metric != WindowMetrics.HaltRisk;
+            if (isProportion)
+                return ClusteredRate.OfShares(values, max) is { } rate ? rate with { IsRange = true } : null;
+            if (values.Any(double.IsInfinity))
+                return new Estimate(Value: 0, Low: 0, double.PositiveInfinity, metric.Unit, values.Length);
+            return CensoredMean.Compute(values, 0, values.Append(ceiling).Max(), metric.Unit);
+        }
     }
 
     /// <summary>The mean failure count. Failures are so rare that the median is uninformative.</summary>
@@ -187,9 +202,10 @@ internal static class StallGuard
     /// Downgrades a verdict on a consensus metric to "differs" if it favours the set that stalled longer. Recovery is
     /// exempt, because a longer stall cannot improve it.
     /// </summary>
-    public static VerdictKind Reserved(VerdictKind verdict, MetricDefinition metric, int longer) =>
-        (verdict, longer) is (VerdictKind.Better, 1) or (VerdictKind.Worse, -1)
-        && ConsensusObserver.Kind.Metrics.Contains(metric) && metric != Recovery.Time && metric != Recovery.Overshoot
-            ? VerdictKind.Differs
-            : verdict;
+    public static VerdictKind Reserved(VerdictKind verdict, MetricDefinition metric, int longer)
+    {
+        bool favoursLongerStall = (verdict, longer) is (VerdictKind.Better, 1) or (VerdictKind.Worse, -1);
+        if (!favoursLongerStall || metric == Recovery.Time || metric == Recovery.Overshoot) return verdict;
+        return ConsensusObserver.Kind.Metrics.Contains(metric) ? VerdictKind.Differs : verdict;
+    }
 }

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A constraint that rules out the sets that break it.</summary>
+/// <summary>A bound that a scenario puts on its parameter sets: a limit, which rules out the sets that break it, or an expectation.</summary>
 /// <param name="Limit">The limit on a value or a difference.</param>
 /// <param name="Than">The set whose value is subtracted first, paired by seed; null for none.</param>
 /// <param name="In">The conditions under which the limit applies; empty for all, including the base case.</param>
@@ -18,7 +18,7 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
     /// <summary>The only set that it applies to; null for all.</summary>
     internal string? Set { get; init; }
 
-    /// <summary>If it names a line of a sweep, the sets that it judges, each with its reference.</summary>
+    /// <summary>If the bound names one line of a sweep, the sets that it judges, each with its reference set; otherwise null.</summary>
     internal IReadOnlyDictionary<string, string?>? Pairs { get; init; }
 
     /// <summary>Whether the difference from <see cref="Than"/> is a share of that set's value.</summary>
@@ -32,20 +32,22 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
         IsRelative ? Limit.Metric with { Unit = "share", Decimals = 4 } : Limit.Metric;
 
     /// <summary>Whether the limit applies under a condition, or a comma-separated combination of conditions.</summary>
-    /// <remarks>Expectations follow the same rule. Another value of an input does not change it.</remarks>
+    /// <remarks>Expectations follow the same rule. A changed assumption or input beside the condition makes no difference.</remarks>
     public bool HoldsIn(string condition) => !NotIn.Contains(condition)
         && (In.Count == 0 || VariantPart.Decode(condition).Any(part => In.Contains(part.Text)));
 
     /// <summary>For instance <c>publication-delay − that of before ≥ 0 s</c>.</summary>
     public string Text => TextOf(inPercent: false);
 
-    /// <inheritdoc cref="Limit.TextOf"/>
+    /// <summary>The bound as an inequality, with the set and the conditions that it applies to.</summary>
+    /// <param name="inPercent">Whether a share is given in percent.</param>
     internal string TextOf(bool inPercent)
     {
         string name = Limit.Metric.Name;
-        string what = IsRelative ? (Limit with { Metric = Quantity }).TextOf($"change in {name} vs {Than}", true)
-            : Limit.TextOf(name + (Than is null ? "" : $" − that of {Than}"),
-                inPercent, isDifference: Than is not null);
+        string quantity = Than is null ? name : $"{name} − that of {Than}";
+        string what = IsRelative
+            ? (Limit with { Metric = Quantity }).TextOf($"change in {name} vs {Than}", inPercent: true)
+            : Limit.TextOf(quantity, inPercent, isDifference: Than is not null);
         if (Set is not null) what += $" with {Set}";
         return In.Count == 0 ? what : $"{what} in {string.Join(" and ", In)}";
     }

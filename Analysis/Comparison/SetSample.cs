@@ -17,7 +17,7 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
         .SelectMany(CensoredValues.ValuesOf, (run, value) => (Run: run, Value: value))
         .ToLookup(entry => entry.Value.Name, entry => (entry.Run, entry.Value.Number));
 
-    /// <summary>Null without temporary disturbances.</summary>
+    /// <summary>How long the typical run is disturbed; null without temporary disturbances.</summary>
     public DisturbedTime? Disturbed { get; } = DisturbedTime.Of(Runs);
 
     /// <summary>Groups the runs of one scenario by set, in order of first appearance.</summary>
@@ -64,12 +64,15 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
     /// counts have no useful bound, so it is approximated from the observed maximum, the planned execution pause or the
     /// assumed outage length. Their intervals are therefore approximate.
     /// </summary>
-    internal double Ceiling(MetricDefinition metric) =>
-        RulesOut(metric) ? 0
-        : HaltEstimator.Ceiling(this, metric) is { } capped ? capped
-        : metric == WindowMetrics.Downtime ? OutageLength.Ceiling(
-            [.. Values(metric.Name).Select(value => value.Value)], UnseenOutage ?? OutageLength.Unseen(Runs))
-        : Values(metric.Name).Select(value => value.Value).Append(MinCeiling(metric)).Max();
+    internal double Ceiling(MetricDefinition metric)
+    {
+        if (RulesOut(metric)) return 0;
+        if (HaltEstimator.Ceiling(this, metric) is { } capped) return capped;
+        double[] values = [.. Values(metric.Name).Select(value => value.Value)];
+        if (metric == WindowMetrics.Downtime)
+            return OutageLength.Ceiling(values, UnseenOutage ?? OutageLength.Unseen(Runs));
+        return values.Append(MinCeiling(metric)).Max();
+    }
 
     /// <summary>Whether a metric is zero by construction in every run.</summary>
     internal bool RulesOut(MetricDefinition metric) =>
@@ -78,7 +81,7 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
     /// <summary>The number of execution nodes; null if it is not stored.</summary>
     internal int? ExecutionNodes => Runs.Max(run => run.Extent?.ExecutionNodes);
 
-    /// <inheritdoc cref="Measurement.ExposableNodes"/>
+    /// <summary>How many execution nodes can diverge in each run, if the plan rules that out for the others; otherwise null.</summary>
     internal int? Exposable { get; } =
         ExposableNodes.Common(Runs.Where(run => run.Extent is not null).Select(run => run.ExposableNodes));
 
@@ -121,13 +124,11 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
         foreach ((Measurement run, CensoredValue value) in Measured(metric))
         {
             if (!bySeed.TryGetValue(run.Key.Seed, out (Measurement Run, CensoredValue Value) paired)) continue;
-            bool isSame = run.Digest is { } digest
-                && digest == paired.Run.Digest
-                && (metric != WindowMetrics.Downtime.Name || run.WeightedRuns
-                    .Select(weightedRun => weightedRun.Run.Digest)
-                    .SequenceEqual(paired.Run.WeightedRuns.Select(weightedRun => weightedRun.Run.Digest)));
-            (CensoredValue ownValue, CensoredValue theirs) = isSame
-                ? (value.Value, paired.Value.Value) : (value, paired.Value);
+            bool isSame = run.Digest is { } digest && digest == paired.Run.Digest
+                && (metric != WindowMetrics.Downtime.Name || HaveSameWeightedRuns(run, paired.Run));
+            // Identical runs cannot differ, so their censoring is dropped.
+            (CensoredValue ownValue, CensoredValue theirs) =
+                isSame ? (value.Value, paired.Value.Value) : (value, paired.Value);
             ownValue = EndlessQuantiles.Against(theirs, ownValue, run, metric);
             theirs = EndlessQuantiles.Against(ownValue, theirs, paired.Run, metric);
             pairs.Add(new Pair(ownValue, theirs, isSame)
@@ -138,6 +139,10 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
 
         return pairs;
     }
+
+    private static bool HaveSameWeightedRuns(Measurement run, Measurement other) =>
+        run.WeightedRuns.Select(weighted => weighted.Run.Digest)
+            .SequenceEqual(other.WeightedRuns.Select(weighted => weighted.Run.Digest));
 
     private IEnumerable<(Measurement Run, CensoredValue Value)> Measured(string metric) =>
         !RunPeriods.Has(metric) ? measured[metric]

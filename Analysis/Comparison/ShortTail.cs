@@ -10,15 +10,14 @@ namespace FlowSim.Analysis.Comparison;
 /// then have longer stalls.</param>
 internal sealed record ShortTail(double Waits, double? NeededSeconds)
 {
-    /// <summary>Chosen on runs of 2 to 90 min, with 0 to 25% of 20 nodes offline. It marks every p99 there that is over
-    /// 5% below its value at 90 min.</summary>
+    /// <summary>The independent waits beyond a quantile that suffice to estimate it. Chosen on runs of 2 to 90 min, with 0 to 25% of 20 nodes offline. It marks every p99 there that is over 5% below its value at 90 min.</summary>
     private const double EnoughWaits = 5;
 
     /// <summary>The factor by which longer runs may raise the quantile, if the short ones expect a wait beyond it.
     /// </summary>
     private const double Growth = 2;
 
-    /// <summary>Null if the runs are long enough, or the rule does not apply.</summary>
+    /// <summary>How far some runs fall short for a metric; null if they are long enough, or the rule does not apply.</summary>
     public static ShortTail? Of(string metric, IReadOnlyList<Measurement> runs)
     {
         if (LatencyTail.Of(metric, runs) is not { } tail) return null;
@@ -33,7 +32,7 @@ internal sealed record ShortTail(double Waits, double? NeededSeconds)
         if (isPart && tail.Period is not Period.After) return null;
         double waits = tail.WaitsIn(tail.Seconds);
         if (waits is not (> 0 and < EnoughWaits)) return null;
-        if (runs.Any(run => Stalls(run, includesCollection))) return new ShortTail(waits, null);
+        if (runs.Any(run => Stalls(run, includesCollection))) return new ShortTail(waits, NeededSeconds: null);
 
         double missing = tail.Seconds * (Growth * EnoughWaits / waits - 1);
         // A network that never settles counts only the later half of the added time.
@@ -46,7 +45,9 @@ internal sealed record ShortTail(double Waits, double? NeededSeconds)
     private static bool KeepsLosingViews(Measurement run)
     {
         if (run.Halted is not null || run.Periods is not { } periods) return false;
-        if (run[FinalizedChain.LostViews.Name] is not > 1000 * ScheduleSettling.LostShare) return false;
+        double? lostPerThousand = run[FinalizedChain.LostViews.Name];
+        if (lostPerThousand is not > 1000 * ScheduleSettling.LostShare) return false;
+        // The losses must be lasting, and not the effect of a disturbance from which the run recovered.
         Disturbance[] disturbances = [.. periods.Disturbances.Where(disturbance => disturbance.AffectsConsensus)];
         if (disturbances is [] || periods.Settling is Settling.Unsteady) return true;
         return periods.Settling is Settling.TooShort && !disturbances.Any(disturbance => disturbance.IsTemporary);

@@ -51,12 +51,13 @@ internal sealed class StructuralZeros
     /// <param name="runs">The plans.</param>
     /// <param name="kind">The kind of divergence case; null for all cases of the role.</param>
     /// <param name="group">The image and state combination; null for all cases of the kind.</param>
-    public static StructuralZero? Find(IReadOnlyList<RunSpec> runs, Role role, CaseKind? kind, CaseGroup? group) =>
-        role is Role.Execution or Role.Verification && !runs.Any(run => run.MayDisputeLeaders)
-        && runs.Select(run => new StructuralZeros(run, role).Find(kind, group))
-            .Distinct().Take(2).ToArray() is [var zero]
-            ? zero
-            : null;
+    public static StructuralZero? Find(IReadOnlyList<RunSpec> runs, Role role, CaseKind? kind, CaseGroup? group)
+    {
+        if (role is not (Role.Execution or Role.Verification) || runs.Any(run => run.MayDisputeLeaders)) return null;
+        StructuralZero?[] reasons =
+            [.. runs.Select(run => new StructuralZeros(run, role).Find(kind, group)).Distinct().Take(2)];
+        return reasons is [var common] ? common : null;
+    }
 
     /// <summary>Whether a plan rules out that one execution node diverges.</summary>
     public static bool Spares(RunSpec run, int node) => !run.MayDisputeLeaders
@@ -65,13 +66,17 @@ internal sealed class StructuralZeros
     /// <summary>The node in question; null for all nodes of the role.</summary>
     private int? OnlyNode { get; init; }
 
+    // The properties below are facts about the plan, for the nodes in question. Find combines them into reasons.
     private Image Old => upgrade.Images[0];
+
+    private Image NewImage => upgrade.Images[1];
 
     /// <summary>Whether there are two images, only the second has new rules, and the strategy determines when they
     /// apply.</summary>
     private bool IsOneStep => upgrade is { Images: [{ Behaviours.Count: 0 }, _], Specified.Count: 0 };
 
-    private bool HasBothRules => IsOneStep && upgrade.Images[1].Behaviours.All(entry => upgrade.Strategy switch
+    /// <summary>Whether the new image applies its new rules only from the point that the strategy sets.</summary>
+    private bool HasBothRules => IsOneStep && NewImage.Behaviours.All(entry => upgrade.Strategy switch
     {
         ProtocolVersionUpgrade or WhenReadyUpgrade => entry.ProtocolVersion is not null,
         ComponentVersionUpgrade => entry.ExecutionVersion is not null,
@@ -81,7 +86,8 @@ internal sealed class StructuralZeros
         _ => false,
     });
 
-    private bool StopsBeforeVersion => upgrade.Images[1].Behaviours.All(entry => upgrade.Strategy switch
+    /// <summary>Whether the old image cannot process any block of the version that brings the new rules.</summary>
+    private bool StopsBeforeVersion => NewImage.Behaviours.All(entry => upgrade.Strategy switch
     {
         ProtocolVersionUpgrade or WhenReadyUpgrade =>
             entry.ProtocolVersion > ulong.Max(Old.Protocol.NewestRead, Old.Protocol.NewestMade),
@@ -89,9 +95,18 @@ internal sealed class StructuralZeros
         _ => false,
     });
 
-    private bool StopsAtBoundary => IsOneStep && Old.Version is not null && !LosesDisk
-        && upgrade.Strategy is HeightCoordinatedUpgrade hcu && (hcu.Learning != BeaconKnowledge.MemoryOnly || !Joins)
-        && (role == Role.Execution || hcu is { VerifierFlag: null, Others.Verification: { First: 0, Last: 0 } });
+    /// <summary>Whether the old image is sure to learn of an HCU's version boundary, and to stop there.</summary>
+    private bool StopsAtBoundary
+    {
+        get
+        {
+            if (!IsOneStep || Old.Version is null || LosesDisk) return false;
+            if (upgrade.Strategy is not HeightCoordinatedUpgrade hcu) return false;
+            bool hasUninformedJoiner = hcu.Learning == BeaconKnowledge.MemoryOnly && Joins;
+            bool doVerifiersStopExactly = hcu is { VerifierFlag: null, Others.Verification: { First: 0, Last: 0 } };
+            return !hasUninformedJoiner && (role == Role.Execution || doVerifiersStopExactly);
+        }
+    }
 
     /// <summary>
     /// Whether every version range that allows the old image excludes the new one. A maximum given as major.minor still
@@ -100,7 +115,7 @@ internal sealed class StructuralZeros
     private bool RangesSeparateImages => upgrade.Strategy.InitialRange is { } first
         && (run.Protocol?.Governance ?? []).Select(act => act.Call).OfType<ContractCall.SetBoundary>()
             .Select(set => set.Boundary).Prepend(first)
-            .All(range => !Old.MeetsMinimumOf(range) || upgrade.Images[1].Exceeds(range));
+            .All(range => !Old.MeetsMinimumOf(range) || NewImage.Exceeds(range));
 
     /// <summary>
     /// Whether the run has faults, which could delay the seal of a version boundary's announcement until the chain has
@@ -109,6 +124,7 @@ internal sealed class StructuralZeros
     private bool IsDisturbed =>
         run is not { NodeFaults.Count: 0, LinkFaults.Count: 0, Liars.Count: 0, Outages: null };
 
+    /// <summary>Whether the new image can be on a node's disk before its planned switch, so that any restart runs it.</summary>
     private bool IsStaged => upgrade.Acts.Any(act => act is OperatorAct.Stage or OperatorAct.ForgetMigration
             && Has(act.Nodes))
         || upgrade.Rollouts.Any(rollout => (!rollout.Restarts || rollout.Lead > SimDuration.Zero) && Has(rollout.Nodes))
@@ -141,6 +157,7 @@ internal sealed class StructuralZeros
     /// </summary>
     private bool IsSwappedBack => upgrade.Strategy.InitialRange is not null && (IsRewound || StartsOnNewImage);
 
+    /// <summary>Whether operators may install the old image, number 0, again.</summary>
     private bool IsDowngraded => upgrade.Releases.Any(release => release.Image == 0)
         || upgrade.Rollouts.Any(rollout => rollout.Image == 0 || rollout is { WrongPerMillion: > 0, WrongImage: 0 })
         || upgrade.Acts.Any(act => act is OperatorAct.Swap { Image: 0 } or OperatorAct.Stage { Image: 0 }

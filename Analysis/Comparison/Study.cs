@@ -18,12 +18,16 @@ internal sealed record Study(
     public static Study Of(IReadOnlyList<Measurement> runs)
     {
         SetSample[] sets = SetSample.Group(runs);
+        // Only a run with window metrics has this list.
         bool isOfUpgrade = runs.Any(run => run.ZeroByConstruction is not null);
+        IEnumerable<MetricDefinition> metrics = (isOfUpgrade ? MetricCatalogue.Known : MetricCatalogue.All)
+            .Where(metric => !MetricCatalogue.IsOnRequest(metric.Name) || WasRequested(metric));
         return new Study(runs[0].Key.Scenario, [.. sets.Select(set => set.Name)],
-            runs.Select(run => run.Key.Seed).Distinct().Count(),
-            [.. (isOfUpgrade ? MetricCatalogue.Known : MetricCatalogue.All)
-                .Where(metric => !MetricCatalogue.IsOnRequest(metric.Name)
-                    || runs[0].Counts?.ContainsKey(metric.Name) is true)
-                .Select(metric => new MetricComparison(metric, [.. sets.Select(set => SetEstimate.Of(set, metric))]))]);
+            Seeds: runs.Select(run => run.Key.Seed).Distinct().Count(), [.. metrics.Select(EstimateForEachSet)]);
+
+        bool WasRequested(MetricDefinition metric) => runs[0].Counts?.ContainsKey(metric.Name) is true;
+
+        MetricComparison EstimateForEachSet(MetricDefinition metric) =>
+            new(metric, [.. sets.Select(set => SetEstimate.Of(set, metric))]);
     }
 }

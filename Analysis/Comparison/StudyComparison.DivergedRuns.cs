@@ -3,13 +3,11 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <content>The verdicts on the share of runs with a divergence.</content>
+/// <content>The verdicts on the share of runs with a divergence. The comparison's main part is in StudyComparison.cs.</content>
 internal sealed partial record StudyComparison
 {
-    /// <summary>Compares all pairs of sets in that share. Unless it is a primary metric, it has families of its own,
-    /// and so changes no other p-value.</summary>
-    /// <remarks>The pairs of one strategy are adjusted among themselves, so that another strategy moves none of their
-    /// verdicts. The other pairs are adjusted among all.</remarks>
+    /// <summary>Compares all pairs of sets in the share of runs with a divergence. Unless that is a primary metric, it gets hypothesis families of its own, and so changes no other p-value.</summary>
+    /// <remarks>The pairs of one strategy are adjusted for multiple testing among themselves, so that another strategy moves none of their verdicts. The other pairs are adjusted among all.</remarks>
     /// <param name="counts">Whether each counted run diverged.</param>
     /// <param name="strategies">Each set's strategy.</param>
     internal ComparedMetric DivergedRuns(IReadOnlyDictionary<RunKey, RateCount> counts, string[] strategies)
@@ -35,6 +33,7 @@ internal sealed partial record StudyComparison
 
         HypothesisFamily FamilyWithin(string strategy)
         {
+            // Row i of the differences pairs set i with the sets from i + 1 on.
             IEnumerable<Differences> pairs = differences.SelectMany((others, set) =>
                 others.Where((_, k) => Has(set, strategy) && Has(set + 1 + k, strategy)));
             return new HypothesisFamily([[.. pairs]], decisive: 1);

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <content>The verdicts by period.</content>
+/// <content>The verdicts on the periods of disturbed runs: before, during, recovery and after. A primary latency over the whole run mixes these (it is pooled), so its periods rank the sets instead. The comparison's main part is in StudyComparison.cs.</content>
 internal sealed partial record StudyComparison
 {
     /// <summary>The metrics that rank the sets.</summary>
@@ -59,16 +59,19 @@ internal sealed partial record StudyComparison
         ComparedMetric[] metrics =
             [.. Metrics.Select(compared => compared with { IsPooled = IsPooled(compared.Metric.Name) })];
         Criteria criteria = choice.ExtendCriteria();
+        // The ranking metrics are now the primary ones that no period replaces, and the ranking periods. Those periods are compared between all pairs of sets, and the others only with the baseline.
         Differences[][][] kept = [.. whole.Take(Decisive).Where((_, i) => !metrics[i].IsPooled)];
         Differences[][][] differences = [.. added.Select((metric, i) =>
             Between(Groups, metric, criteria, i < ranking.Length ? Math.Max(1, Groups.Length - 1) : 1))];
         int decisive = kept.Length + ranking.Length;
+        // Reported periods share an error rate only with the ranking metrics, and the rest with everything.
         HypothesisFamily main = Joined([.. kept, .. differences[..reported.Length]], decisive);
         HypothesisFamily all = Joined([.. kept, .. differences, .. whole.Skip(Decisive)], decisive);
         ComparedMetric[] judged = [.. added.Select((metric, i) =>
             Judge(metric, differences[i], i < reported.Length ? main : all, criteria))];
         judged = Reserved(judged, Study, Groups, criteria);
 
+        // A pooled latency gives its place among the ranking metrics to its period after the recovery.
         ComparedMetric[] deciding =
             [.. metrics[..Decisive].Select(metric => metric.IsPooled ? After(metric) : metric)
                 .Union(judged[..ranking.Length])];

@@ -3,12 +3,14 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
+/// <content>The reservations: rules that withhold a statistically significant verdict because it would mislead. The better-looking set may have stalled longer, ended before its restarts, had a shorter period, or be the slower network. The comparison's main part is in StudyComparison.cs.</content>
 internal sealed partial record StudyComparison
 {
     /// <summary>Withholds the verdicts that would mislead, and marks the pairs that no test can rank.</summary>
     private static ComparedMetric[] Reserved(ComparedMetric[] metrics, Study study, SetSample[] sets, Criteria criteria)
     {
         MetricComparison waits = study.Metrics.Single(metric => metric.Metric == StallGuard.Metric);
+        // Like the verdicts, row i pairs set i with the sets from i + 1 on.
         int[][] longer = [.. Between(sets, waits, criteria, metrics.Max(metric => metric.Against.Count))
             .Select(against => against.Select(StallGuard.Longer).ToArray())];
         bool[] isCut = [.. sets.Select(set => CutRollouts.AreIn(set, criteria))];
@@ -59,9 +61,10 @@ internal sealed partial record StudyComparison
     {
         if (pair.Difference is null || metric.Criterion.IsHigherGood is not { } isHigherGood)
             return VerdictKind.Undecided;
-        return pair.Difference.Value > 0 == isHigherGood ? VerdictKind.Better : VerdictKind.Worse;
+        return (pair.Difference.Value > 0) == isHigherGood ? VerdictKind.Better : VerdictKind.Worse;
     }
 
+    /// <summary>Sets the flags that say why a pair of sets cannot be ranked in a metric.</summary>
     private static PairedVerdict Marked(
         PairedVerdict pair, MetricDefinition metric, SetSample set, SetSample reference, Criteria criteria)
     {
@@ -78,6 +81,27 @@ internal sealed partial record StudyComparison
             SeedsNeeded = cannotDiffer ? null : pair.SeedsNeeded,
         };
     }
+
+    /// <summary>Whether a set overrides what a condition or variant behind the primary metrics changes.</summary>
+    internal bool IsUntested(string set)
+    {
+        int index = IndexOf(set);
+        return index >= 0 && Deciding.Any(metric => Groups[index].Escapes(metric.Metric));
+    }
+
+    /// <summary>Whether a set cannot be compared in a metric, because its nodes return at another time than the rules change.</summary>
+    internal bool IsUnranked(string set, ComparedMetric metric)
+    {
+        int index = IndexOf(set);
+        return index >= 0 && TimedRejoins.IsUnranked(Groups[index], metric.Metric);
+    }
+
+    private static bool AreComparable(SetSample set, SetSample other, MetricDefinition metric, Criteria criteria) =>
+        criteria.ArePaired(set.Name, other.Name) && !set.Escapes(metric) && !other.Escapes(metric)
+        && !AreUnranked(set, other, metric) && !UnequalDisturbances.Dilute(metric, set, other);
+
+    private static bool AreUnranked(SetSample set, SetSample other, MetricDefinition metric) =>
+        TimedRejoins.IsUnranked(set, metric) || TimedRejoins.IsUnranked(other, metric);
 
     private static string FirstTwinOf(SetSample set) => set.Runs.First().Twin ?? set.Name;
 }

@@ -31,13 +31,13 @@ internal sealed record PairedVerdict(SetEstimate Figure, Estimate? Difference, P
     /// difference to test.</summary>
     internal bool IsUnpaired { get; init; }
 
-    /// <summary>Whether a condition or variant does not reach both sets, so that they are not compared.</summary>
+    /// <summary>Whether one of the sets overrides what the condition or variant changes, so that they are not compared.</summary>
     internal bool IsUntested { get; init; }
 
     /// <summary>Whether the two sets have the same runs whatever the seed, so that more seeds add nothing.</summary>
     internal bool AreTwins { get; init; }
 
-    /// <summary>Whether they are twins, or the metric is zero by construction in both.</summary>
+    /// <summary>Whether the sets have the same runs, or the metric is zero by construction in both.</summary>
     internal bool CannotDiffer { get; init; }
 
     /// <summary>Whether it compares the times during two different disturbances, and so ranks neither set.</summary>
@@ -54,6 +54,7 @@ internal sealed record PairedVerdict(SetEstimate Figure, Estimate? Difference, P
     /// whose rollout was cut short.</summary>
     internal bool HidesHarm { get; init; }
 
+    /// <summary>Which set leads if every censored value is replaced by its worst case.</summary>
     internal WorstCaseLead AtWorst { get; init; }
 
     /// <summary>The direction that is significant with a margin of 0; null for none.</summary>
@@ -80,9 +81,12 @@ internal sealed record VariantComparison(string Condition, StudyComparison Judge
     public IReadOnlyList<string> Out { get; init; } = [];
 
     /// <summary>The name in reports, such as <c>bad-day with jitter=triple</c>.</summary>
-    public string Name => Instead.Length == 0 ? Condition
-        : Condition is VariantComparison.BaseCase ? Instead
-        : $"{Condition} with {Instead}";
+    public string Name => (Condition, Instead) switch
+    {
+        (_, "") => Condition,
+        (BaseCase, _) => Instead,
+        _ => $"{Condition} with {Instead}",
+    };
 
     /// <summary>The name of the base case.</summary>
     public const string BaseCase = "calm";
@@ -105,9 +109,12 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
     internal bool IsPrimary { get; init; }
 
     /// <summary>1 if a set is significantly better than another, -1 if significantly worse, otherwise 0.</summary>
-    internal int Lead(int set, int other) => set == other ? 0
-        : set > other ? -Lead(other, set)
-        : VerdictOf(set, other) switch
+    internal int Lead(int set, int other)
+    {
+        if (set == other) return 0;
+        if (set > other) return -Lead(other, set);
+        // The verdict is on the later set.
+        return VerdictOf(set, other) switch
         {
             VerdictKind.Worse => 1,
             VerdictKind.Better => -1,
@@ -115,6 +122,7 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
                 or VerdictKind.Equivalent or VerdictKind.Differs => 0,
             var verdict => throw new InvalidOperationException($"{verdict} has no order"),
         };
+    }
 
     /// <summary>Whether a set has a lower value than another, and is the slower network.</summary>
     internal bool IsLowerBySlowness(int set, int other)
@@ -132,6 +140,7 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
 }
 
 /// <summary>A study with verdicts on its differences; the first set is the baseline.</summary>
+/// <remarks><see cref="Of"/> pairs the sets' runs by seed in every metric, adjusts all tests together, and judges each pair. The other parts of this type withhold misleading verdicts (Reservations), add the periods of disturbed runs (Periods), and compare the runs with a divergence (DivergedRuns). <see cref="NextSeeds"/> says whether more seeds would help.</remarks>
 /// <param name="Metrics">Every metric of the catalogue, and the main latencies by period. Those that rank the sets
 /// come first.</param>
 /// <param name="Decisive">The number of metrics that rank the sets: the primary ones, or in disturbed runs their
@@ -185,7 +194,7 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     internal bool IsReported(MetricDefinition metric)
     {
         if (IsUpgrade) return metric.IsWindowMetric;
-        // Problems has the losses, with their reasons.
+        // The result's problems list the lost share, with its reasons.
         if (RunPeriods.Has(metric.Name) || metric == LossMetrics.Lost) return false;
         if (metric == LossMetrics.Expired && Runs.Any(run => run.Health?.Load is not null)) return true;
         return LossObserver.Kind.Metrics.Contains(metric) ? Runs.Any(run => run[metric.Name] > 0) : metric.IsHeadline;
@@ -227,14 +236,6 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
 
     /// <summary>A set's index; -1 if it has no runs in this study.</summary>
     internal int IndexOf(string set) => ByName.IndexOf(Groups, set);
-
-    /// <summary>Whether a condition or variant behind the primary metrics does not reach a set.</summary>
-    internal bool IsUntested(string set) =>
-        IndexOf(set) is >= 0 and var at && Metrics.Take(Decisive).Any(metric => Groups[at].Escapes(metric.Metric));
-
-    /// <inheritdoc cref="TimedRejoins.IsUnranked"/>
-    internal bool IsUnranked(string set, ComparedMetric metric) =>
-        IndexOf(set) is >= 0 and var at && TimedRejoins.IsUnranked(Groups[at], metric.Metric);
 
     /// <summary>A set's estimate; null if it has no runs in this study.</summary>
     internal SetEstimate? FigureOf(ComparedMetric metric, string set) =>
@@ -286,10 +287,11 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     private IEnumerable<PairedVerdict> OfLeader(ComparedMetric metric)
     {
         Criterion criterion = Metrics[0].Criterion;
+        int sign = criterion.IsHigherGood is true ? -1 : 1;
+        // A censored estimate counts with its highest possible value.
         int leader = Enumerable.Range(0, Groups.Length).MinBy(set =>
             FigureOf(Metrics[0], Groups[set].Name)?.Estimate is { } estimate
-                ? (criterion.IsHigherGood is true ? -1 : 1)
-                    * criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value
+                ? sign * criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value
                 : double.MaxValue);
         return from set in Enumerable.Range(1, Groups.Length - 1)
                where leader > 0 && set != leader
@@ -324,20 +326,18 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     }
 
     /// <summary>Pairs each of the first <paramref name="first"/> sets with all later sets.</summary>
-    private static Differences[][] Between(SetSample[] sets, MetricComparison metric, Criteria criteria, int first) =>
-    [
-        .. sets.Take(first).Select((against, i) => sets.Skip(i + 1).Select(set =>
-            criteria.ArePaired(set.Name, against.Name) && !set.Escapes(metric.Metric) && !against.Escapes(metric.Metric)
-            && !AreUnranked(set, against, metric.Metric) && !UnequalDisturbances.Dilute(metric.Metric, set, against)
-                ? Differences.Of(set, against, set.CommonSeeds(against), metric.Metric, criteria.MarginOf(metric))
-                : new Differences(Typical: null, Sample: null, Unpaired: 0, Margin: null, Fingerprint: "")).ToArray()),
-    ];
+    private static Differences[][] Between(SetSample[] sets, MetricComparison metric, Criteria criteria, int first)
+    {
+        return [.. sets.Take(first)
+            .Select((against, i) => sets.Skip(i + 1).Select(set => Pair(set, against)).ToArray())];
+
+        Differences Pair(SetSample set, SetSample against) => AreComparable(set, against, metric.Metric, criteria)
+            ? Differences.Of(set, against, set.CommonSeeds(against), metric.Metric, criteria.MarginOf(metric))
+            : new Differences(Typical: null, Sample: null, Unpaired: 0, Margin: null, Fingerprint: "");
+    }
 
     private static HypothesisFamily Joined(IEnumerable<Differences[][]> metrics, int decisive) =>
         new([.. metrics.Select(metric => metric.SelectMany(pairs => pairs).ToArray())], decisive);
-
-    private static bool AreUnranked(SetSample set, SetSample other, MetricDefinition metric) =>
-        TimedRejoins.IsUnranked(set, metric) || TimedRejoins.IsUnranked(other, metric);
 
     private static ComparedMetric Judge(
         MetricComparison metric, Differences[][] differences, HypothesisFamily family, Criteria criteria) =>
@@ -349,9 +349,9 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     {
         Criterion criterion = criteria.Get(metric.Metric);
         double? margin = criteria.MarginOf(metric);
-        return new ComparedMetric(metric.Metric, criterion, margin,
-            metric.Sets[0], [.. differences.Select((others, i) =>
-            others.Select((pairs, k) => Judge(i, i + 1 + k, pairs)).ToArray())])
+        PairedVerdict[][] verdicts =
+            [.. differences.Select((others, i) => others.Select((pairs, k) => Judge(i, i + 1 + k, pairs)).ToArray())];
+        return new ComparedMetric(metric.Metric, criterion, margin, Baseline: metric.Sets[0], verdicts)
         { IsPrimary = criteria.IsPrimary(metric.Metric.Name) };
 
         PairedVerdict Judge(int earlier, int later, Differences pairs)
@@ -360,9 +360,12 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
             HypothesisFamily family = familyOf(earlier, later);
             bool isMeasured = (set.Estimate ?? against.Estimate) is not null;
             double p = family.AdjustedP(pairs);
-            (VerdictKind verdict, int? needed) = pairs.Unpaired > 0 && isMeasured ? (VerdictKind.Incomplete, null)
-                : pairs.Sample is null ? (VerdictKind.NotMeasured, null)
-                : family.Verdict(pairs, criterion);
+            (VerdictKind verdict, int? needed) = pairs switch
+            {
+                { Unpaired: > 0 } when isMeasured => (VerdictKind.Incomplete, null),
+                { Sample: null } => (VerdictKind.NotMeasured, null),
+                _ => family.Verdict(pairs, criterion),
+            };
             return new PairedVerdict(set, pairs.Typical, pairs.Sample, pairs.Unpaired, p, verdict, needed)
             {
                 MeanBeside = pairs.Typical is { } typical ? SetEstimate.Beside(typical, pairs.Sample!, margin) : null,

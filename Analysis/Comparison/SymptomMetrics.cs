@@ -3,8 +3,8 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The values that expectations and limits judge for the metrics that count symptoms. They agree with the
-/// symptoms in the answer, while the metrics keep their values.</summary>
+/// <summary>Makes expectations and limits on the metrics that count symptoms agree with the symptoms in the answer.</summary>
+/// <remarks>For example, the metric <c>halted</c> counts only halts in the observation window, but a limit of 0 on it must also fail for a later halt. Only the judged value changes; the reported metric keeps its own.</remarks>
 internal static class SymptomMetrics
 {
     private static readonly Dictionary<string, SymptomKind[]> OfWindow = new()
@@ -49,7 +49,7 @@ internal static class SymptomMetrics
     public static IReadOnlyList<SharedSymptom> SymptomsIn(this Limit limit, IReadOnlyList<Measurement> runs) =>
         limit.IsOnSymptoms() ? Symptoms.Shared(runs.SelectMany(Symptoms.InSet), runs.Count) : [];
 
-    /// <summary>A run with the value that a limit judges. A run that lacks the metric still does.</summary>
+    /// <summary>A copy of a run in which a limit's metric has the value to judge. A run that lacks the metric still lacks it.</summary>
     public static Measurement Judged(this Limit limit, Measurement run)
     {
         string name = limit.Metric.Name;
@@ -66,17 +66,18 @@ internal static class SymptomMetrics
         limit.Metric == ScheduleDrift.OffSchedule && limit.IsCap()
         && Symptoms.InSet(run).Any(symptom => symptom.Kind is SymptomKind.OffSchedule);
 
+    /// <summary>Whether a limit has a maximum, and does not ask for a positive value.</summary>
     private static bool IsCap(this Limit limit) => limit.Max is not null && !(limit.Min > 0);
 
+    /// <summary>The value that replaces a run's own for a limit; null if the run's own is judged.</summary>
     private static double? Count(Limit limit, Measurement run)
     {
         MetricDefinition metric = limit.Metric;
         if (limit.IsOnSymptoms()) return Symptoms.InSet(run).Count;
         // An estimated halt risk already allows for the halts that chance brought about.
         if (!limit.CoversWholeRun() || run.Risk.Estimate(metric) is not null) return null;
-        return Symptoms.Detect(run)
-            .FirstOrDefault(runSymptom => OfWindow[metric.Name].Contains(runSymptom.Kind)) is { } symptom
-            ? Math.Max(run[metric.Name] ?? 0, metric == WindowMetrics.Stuck ? symptom.Nodes.Count : 1)
-            : null;
+        RunSymptom? symptom = Symptoms.Detect(run).FirstOrDefault(found => OfWindow[metric.Name].Contains(found.Kind));
+        if (symptom is null) return null;
+        return Math.Max(run[metric.Name] ?? 0, metric == WindowMetrics.Stuck ? symptom.Nodes.Count : 1);
     }
 }

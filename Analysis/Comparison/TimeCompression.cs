@@ -44,7 +44,7 @@ public sealed record TimeCompression(int Factor)
     /// <summary>Whether any wait for operators was simulated shorter than it is.</summary>
     internal bool ShortensWaits => ShortensDowntimes || ShortensLateness;
 
-    /// <summary>Whether stored runs open with the biased values that their reports had.</summary>
+    /// <summary>Whether biased values are kept, as for runs of earlier releases, whose reports showed them.</summary>
     internal bool KeepsBiasedValues { get; init; }
 
     /// <summary>The parts of the result that reports omit, because they say nothing about real time.</summary>
@@ -90,7 +90,7 @@ public sealed record TimeCompression(int Factor)
             Impact = KeepsBiasedValues ? arm.Impact : arm.Impact?.WithoutPeaks(),
         };
 
-        RunClock ClockOf(ulong seed) => clocks[seed].FirstOrDefault() ?? new RunClock(Factor, []);
+        RunClock ClockOf(ulong seed) => clocks[seed].FirstOrDefault() ?? new RunClock(Factor, periods: []);
     }
 
     private SimTime? RealTime(SimTime? simulated) => simulated is { } time ? RealTime(time) : null;

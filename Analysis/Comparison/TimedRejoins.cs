@@ -5,8 +5,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The rejoins of an arm whose outages end at the planned activation (<c>every: upgrade</c>).</summary>
-/// <param name="IsMistimed">Whether the rules change unplanned, and so not when the outages end.</param>
+/// <summary>The returns of nodes from an outage that is timed to end at the planned activation (<c>every: upgrade</c>), in one strategy or parameter set.</summary>
+/// <param name="IsMistimed">True for a rolling upgrade, which has no activation time at which outages could end.</param>
 /// <param name="OldBlocks">The median number of real blocks under the old rules that a returning execution node had
 /// yet to execute; null if the rules changed in no run with such a return.</param>
 internal sealed record TimedRejoins(bool IsMistimed, long? OldBlocks)
@@ -14,14 +14,16 @@ internal sealed record TimedRejoins(bool IsMistimed, long? OldBlocks)
     /// <summary>Evaluates an arm; null without such outages.</summary>
     public static TimedRejoins? Of(RunSpec? plan, IEnumerable<Measurement> runs)
     {
+        // Restarts without a mean uptime are that single outage.
         if (plan?.Upgrade?.Operators.Restarts is not { MeanUptime: null } outages) return null;
         string[] nodes = [.. plan.Nodes.Where((node, at) => node.Role is Role.Execution && outages.Nodes.Contains(at))
             .Select(node => node.Name)];
         long[] missed = [.. runs.SelectMany(run => nodes, Missed).OfType<long>().Order()];
-        return new TimedRejoins(AreMistimed(plan),
-            missed is [] ? null : (missed[(missed.Length - 1) / 2] + missed[missed.Length / 2]) / 2);
+        long? median = missed is [] ? null : (missed[(missed.Length - 1) / 2] + missed[missed.Length / 2]) / 2;
+        return new TimedRejoins(AreMistimed(plan), median);
     }
 
+    /// <summary>Whether a plan has such an outage in a rolling upgrade.</summary>
     public static bool AreMistimed(RunSpec plan) =>
         plan.Upgrade is { Strategy: RollingUpgrade, Operators.Restarts: { MeanUptime: null } };
 

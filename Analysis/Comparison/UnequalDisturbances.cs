@@ -4,11 +4,10 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Keeps healthy time from winning a comparison. A longer disturbance may hold more of it, which lowers its
-/// quantiles, so two such sets are compared by their worst two minutes instead.</summary>
+/// <summary>Keeps a set from winning a comparison because its disturbance is longer. A longer disturbance may include more healthy time, which lowers its latency quantiles. So two such sets are compared by their worst two minutes instead.</summary>
 internal static class UnequalDisturbances
 {
-    /// <summary>The length of one rollout varies by less between parameter sets.</summary>
+    /// <summary>The share by which two lengths may differ and count as equal. The same rollout varies by less between parameter sets.</summary>
     private const double Tolerance = 0.1;
 
     /// <summary>The metric that replaces one that a longer disturbance dilutes; null for any other.</summary>
@@ -36,8 +35,7 @@ internal static class UnequalDisturbances
 /// <summary>For how long a set's typical run has a temporary disturbance, and how many faults it has.</summary>
 internal readonly record struct DisturbedTime(double Seconds, int Faults)
 {
-    /// <summary>Null without temporary disturbances, or if the runs lack the worst period that would replace them.
-    /// </summary>
+    /// <summary>The disturbed time of some runs; null without temporary disturbances, or if their records lack the worst two minutes to compare instead.</summary>
     public static DisturbedTime? Of(IEnumerable<Measurement> runs)
     {
         RunPeriods[] disturbed = [.. runs.Where(run => !run.Lacks(NotStored.WorstPeriod))

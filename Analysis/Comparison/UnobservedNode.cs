@@ -4,8 +4,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A node that was due back when its run ended: it was offline, loaded its state, or was still executing the
-/// old blocks that it had missed.</summary>
+/// <summary>A node whose return the run did not see to its end: it was still offline, loading its state, or executing the old blocks that it had missed. It might have diverged in a longer run.</summary>
 /// <param name="Case">The case that its return has opened or will open; null for none, or if that is not stored.
 /// </param>
 internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, DivergenceCase? Case)
@@ -94,14 +93,16 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
             plan.NodeFaults.Any(fault => fault.Effect.Loses is DiskLoss.Everything && fault.Nodes.Contains(node));
         if (start is null || losesDisk) return true;
         bool hasOnlyNewBlocks = start.Group is { IsImageNew: true, IsStateOld: false };
-        return !(start.StateHeight >= window.LastHeight) && !(hasOnlyNewBlocks && ExposureRule.Of(plan).EndsByItself);
+        bool isPastWindow = start.StateHeight >= window.LastHeight;
+        return !isPastWindow && !(hasOnlyNewBlocks && ExposureRule.Of(plan).EndsByItself);
     }
 
     private static bool CanDiverge(RunSpec plan, Role role) => plan.MayDisputeLeaders || role switch
     {
-        Role.Execution or Role.Verification => StructuralZeros.Find([plan], role, null, null) is null,
+        Role.Execution or Role.Verification => StructuralZeros.Find([plan], role, kind: null, group: null) is null,
+        // An access node diverges only by running scripts under other rules.
         Role.Access => plan.Pipeline?.Workload.ScriptsPerMillion > 0
-            && StructuralZeros.Find([plan], Role.Execution, null, null) is not StructuralZero.SameRules,
+            && StructuralZeros.Find([plan], Role.Execution, kind: null, group: null) is not StructuralZero.SameRules,
         _ => false,
     };
 }
@@ -120,8 +121,7 @@ internal static class Absences
         return starts is [{ StartedAtSeconds: > 0 }, ..] ? (SimTime.Zero, StopCause.Fault) : null;
     }
 
-    /// <summary>Whether a start counts in a window however late it comes, as the node went offline before that closed.
-    /// </summary>
+    /// <summary>Whether a start counts in a window however late it comes, because the node went offline before the window closed.</summary>
     /// <remarks>That holds for the return from a fault or an outage. A window with a last height also counts any other
     /// absence that is longer than the follow-up. An ordinary restart belongs to the period in which the node is back.
     /// </remarks>
@@ -133,8 +133,10 @@ internal static class Absences
         if (Before(run, start) is not var (since, cause) || since > window.LastEntry) return false;
         if (cause is StopCause.Fault or StopCause.Outage) return true;
         if (worksAt - since <= DivergenceWindow.FollowUp) return false;
-        return window.LastHeight is not null || (cause is StopCause.Crash && plan.Outages is { } outages
-            && outages.Nodes.Contains(IndexOf(plan, start)) && start.BeganAt - since >= outages.Lasting);
+        if (window.LastHeight is not null) return true;
+        // A random outage is recorded as a crash that lasts as long as planned.
+        return cause is StopCause.Crash && plan.Outages is { } outages
+            && outages.Nodes.Contains(IndexOf(plan, start)) && start.BeganAt - since >= outages.Lasting;
     }
 
     public static int IndexOf(RunSpec plan, DivergenceCase nodeCase) =>

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Makes gossip that exceeds the uplink an overload, and the run's latencies lower bounds.</summary>
+/// <summary>If a run's gossip needs more bandwidth than the nodes' uplink, adds that as an overload, and marks the run's latencies as lower bounds.</summary>
 /// <remarks>Relayed messages do not queue in the model, so the run itself has no backlog.</remarks>
 internal static class UplinkOverload
 {
@@ -23,8 +23,8 @@ internal static class UplinkOverload
     public static Measurement AddTo(Measurement run, long uplink)
     {
         if (run is not { ExceededUplink: { } need, Health: { } health }) return run;
-        Overload gossip = new(LoadedStage.Gossip, StallCause.ExceededUplink, new Outage(need.Since, null),
-            need.BitsPerSecond / Megabit, uplink / Megabit, WorkUnit.Megabits);
+        Overload gossip = new(LoadedStage.Gossip, StallCause.ExceededUplink, new Outage(need.Since, Until: null),
+            Offered: need.BitsPerSecond / Megabit, Capacity: uplink / Megabit, WorkUnit.Megabits);
         return run with
         {
             Health = health with { Overloads = [.. health.Overloads.Union([gossip])] },

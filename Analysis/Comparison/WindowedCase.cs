@@ -51,10 +51,10 @@ internal sealed record WindowedCase(
     /// <summary>Whether the node used the wrong rules in the window, with or without effect.</summary>
     internal bool ExposedInWindow { get; private init; }
 
-    /// <inheritdoc cref="CaseRisks.Compute"/>
+    /// <summary>The calculated chance that the case diverges; null if it is unknown, or the node inherited a diverged state.</summary>
     internal CaseRisk? Risk { get; init; }
 
-    /// <inheritdoc cref="DivergenceReasons.Identify"/>
+    /// <summary>Why the node diverged; null without a divergence, or if the record does not tell.</summary>
     internal DivergenceReason? Cause { get; init; }
 
     /// <summary>The original case in simulated time, if this one was converted to real time.</summary>
@@ -64,10 +64,17 @@ internal sealed record WindowedCase(
     /// Simulated seconds from the divergence to its detection; null without a divergence. If undetected, it is censored
     /// at the repair or the end of the run.
     /// </summary>
-    public CensoredValue? TimeToDetection => Simulated is not null ? Simulated.TimeToDetection
-        : Case.Divergence is not { } divergence ? null
-        : new CensoredValue(((divergence.DetectedAt ?? divergence.RepairedAt ?? RunEnd) - divergence.At).TotalSeconds,
-            divergence.DetectedAt is null ? CensoringKind.AtLeast : CensoringKind.None);
+    public CensoredValue? TimeToDetection
+    {
+        get
+        {
+            if (Simulated is not null) return Simulated.TimeToDetection;
+            if (Case.Divergence is not { } divergence) return null;
+            if (divergence.DetectedAt is { } detectedAt) return (detectedAt - divergence.At).TotalSeconds;
+            SimTime observedUntil = divergence.RepairedAt ?? RunEnd;
+            return new CensoredValue((observedUntil - divergence.At).TotalSeconds, CensoringKind.AtLeast);
+        }
+    }
 
     /// <summary>Whether the run ended before the node had worked again, so that its exposure may be unknown.</summary>
     internal bool IsUnfinished { get; init; }
@@ -102,6 +109,7 @@ internal sealed record WindowedCase(
 
     /// <summary>Classifies a run's divergence cases. Nothing after the window's end, or its last block, changes an
     /// outcome, except for a node that was offline then.</summary>
+    /// <remarks>A window ends at a time, or at its last height; the latter is observed until the run ends. A case is awaited if it begins late, but counts because its node went offline in the window. Below, a comparison with a null time is false, so <c>!(end &lt;= t)</c> means "not ended by t".</remarks>
     /// <param name="plan">Null if it is unknown.</param>
     /// <param name="unobserved">The nodes whose divergence the end of the run censors.</param>
     internal static IEnumerable<WindowedCase> Classify(
@@ -110,8 +118,10 @@ internal sealed record WindowedCase(
         UpgradeTimeline timeline = run.Upgrade!;
         SimTime close = window.LastHeight is null ? SimTime.Min(window.Until, timeline.End) : timeline.End;
         bool endedEarly = window.Outlasts(run);
-        SimTime? cut = window.LastHeight is not null && !endedEarly ? null
-            : RunHalt.CutSince(timeline, close) ?? (endedEarly ? close : null);
+        // When a halt or the run's early end cut the observation short; null if nothing did.
+        SimTime? cut = null;
+        if (window.LastHeight is null || endedEarly)
+            cut = RunHalt.CutSince(timeline, close) ?? (endedEarly ? close : null);
         Func<string, SimTime> followedUntil = window.FollowedUntil(plan);
         HashSet<string> stuck = [];
         DivergenceCase[] unfinished = [.. (unobserved ?? []).Select(node => node.Case).OfType<DivergenceCase>()];
@@ -119,14 +129,13 @@ internal sealed record WindowedCase(
             run.Divergence!.Cases.Concat(unfinished.Where(candidate => candidate.BeganAt >= timeline.End)))
         {
             bool isUnfinished = unfinished.Contains(nodeCase);
+            SimTime earliestWork = isUnfinished ? SimTime.Max(nodeCase.BeganAt, timeline.End) : nodeCase.BeganAt;
             bool isAwaited = nodeCase.BeganAt > window.LastEntry && plan is not null
-                && Absences.IsAwaited(run, plan, window,
-                nodeCase,
-                nodeCase.ObservedAt ?? (isUnfinished ? SimTime.Max(nodeCase.BeganAt, timeline.End) : nodeCase.BeganAt));
+                && Absences.IsAwaited(run, plan, window, nodeCase, worksAt: nodeCase.ObservedAt ?? earliestWork);
             bool hasDiverged = HasDiverged(nodeCase, isAwaited);
-            CaseOutcome outcome = IsOutside(nodeCase, isAwaited) ? CaseOutcome.OutsideWindow
-                : isUnfinished ? CaseOutcome.Censored
-                : OutcomeOf(nodeCase, hasDiverged, isAwaited);
+            CaseOutcome outcome = CaseOutcome.OutsideWindow;
+            if (!IsOutside(nodeCase, isAwaited))
+                outcome = isUnfinished ? CaseOutcome.Censored : OutcomeOf(nodeCase, hasDiverged, isAwaited);
             if (nodeCase.BeganAt >= timeline.End && isUnfinished && outcome is CaseOutcome.OutsideWindow) continue;
             yield return new WindowedCase(run.Key, nodeCase, outcome, hasDiverged, timeline.End)
             {
@@ -163,6 +172,7 @@ internal sealed record WindowedCase(
         {
             if (nodeCase.WasDiverged) return CaseOutcome.AlreadyDiverged;
             if (hasDiverged) return CaseOutcome.Diverged;
+            // A node counts as stuck only in its first such case.
             if (IsStuck(nodeCase)) return stuck.Add(nodeCase.Node) ? CaseOutcome.Stuck : CaseOutcome.NotObserved;
             SimTime last = isAwaited ? timeline.End : close;
             SimTime until = isAwaited ? last : SimTime.Min(followedUntil(nodeCase.Node), close);

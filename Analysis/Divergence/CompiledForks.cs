@@ -49,24 +49,27 @@ internal sealed class CompiledForks
     /// <summary>Records that a node executed a height. Returns whether the fork schedule may have changed.</summary>
     public bool Reach(Height height, SimTime at)
     {
+        // Only a release that moves or withdraws a fork makes the schedule depend on the run's timing.
         if (Schedule.Revisions.Count == 0 || height.Value <= (ulong)executed.Count) return false;
         while ((ulong)executed.Count < height.Value) executed.Add(at);
+        // An image that no node has run yet will first run as planned, or just after now if it is overdue.
         Schedule = ForkSchedule.Of(run.Upgrade!, HeightAt,
-            (image, planned) => firstRuns[image] ?? SimTime.Max(planned, at + new SimDuration(1)))!;
+            firstRun: (image, planned) => firstRuns[image] ?? SimTime.Max(planned, at + new SimDuration(1)))!;
         return true;
     }
 
+    /// <summary>The highest height executed before a time. For the future, it assumes one block per target view time.</summary>
     private long HeightAt(SimTime time) => executed.Count > 0 && time <= executed[^1]
         ? executed.FindIndex(at => at >= time)
         : long.Max(executed.Count, (long)(time.TotalSeconds / ViewSeconds));
 
     private bool IsInRun(SpecifiedChange change)
     {
-        long position = ForkSchedule.PositionOf(change);
+        long position = ForkSchedule.PositionOf(change); // A timestamp in nanoseconds, or a height.
         (View last, SimTime end) = run.Stop;
         double seconds = end == SimTime.Never ? last.Value * ViewSeconds : end.TotalSeconds;
-        return run.HasTimestamps ? new SimTime(position).TotalSeconds < seconds
-            : run.Parameters.CruiseControl.Enabled ? position * ViewSeconds <= seconds
-            : (ulong)position <= last.Value;
+        if (run.HasTimestamps) return new SimTime(position).TotalSeconds < seconds;
+        // Only cruise control keeps views at their target time.
+        return run.Parameters.CruiseControl.Enabled ? position * ViewSeconds <= seconds : (ulong)position <= last.Value;
     }
 }

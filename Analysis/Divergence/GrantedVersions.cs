@@ -13,7 +13,10 @@ namespace FlowSim.Analysis.Divergence;
 /// </remarks>
 internal sealed class GrantedVersions
 {
+    /// <summary>The version beacon contract after the calls in finalized blocks.</summary>
     private readonly BoundaryCalls finalizedCalls;
+
+    /// <summary>Governance's calls to that contract that are not yet in a finalized block.</summary>
     private readonly List<ContractCall> pending;
     private readonly ServiceEvent.Activation[] activations;
     private Height newest;
@@ -55,12 +58,13 @@ internal sealed class GrantedVersions
 
     /// <summary>Whether all activation views requested for a version have passed without it activating.</summary>
     public bool HasLapsed(SpecifiedChange change) => finalBlock is { State: KeyValueSnapshot state } block
-        && !change.Applies(block.Height, state, null)
+        && !change.Applies(block.Height, state, sporked: null)
         && activations.Any(change.IsAnnouncedBy)
         && activations.Where(change.IsAnnouncedBy).All(requested => requested.ActiveView <= block.View);
 
     private bool UpdateBoundaries(VersionTable table, Height height)
     {
+        // The prediction from a higher executed block is the better one.
         if (height < newest && pending.Count > 0) return false;
         if (height > newest) newest = height;
         IReadOnlyList<VersionBoundary> before = Boundaries;
@@ -78,6 +82,7 @@ internal sealed class GrantedVersions
         foreach (ContractCall call in pending) next.Execute(call, newest.Next);
         List<VersionBoundary> rising = [];
         SemanticVersion? minimum = null;
+        // The table's first entry is the contract's initial boundary, which nobody requested.
         foreach (VersionBoundary boundary in next.Table.Boundaries.Skip(1))
         {
             if (SemanticVersion.Parse(boundary.Version) is not { } version || version.CompareTo(minimum) < 0) continue;

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Divergence;
 /// <remarks>
 /// An execution node makes progress by executing a block, any other node by finalizing one. A node that is offline, or
 /// that its operator has stopped, is not stuck. A stuck node exits again after a restart, cannot start, or receives
-/// blocks without progressing. It never resumes before the run ends, although the network progresses.
+/// blocks without progressing. It never resumes before the run ends, although the network progresses. Each idle period is written into the node's divergence cases (its upgrades, restarts, ...) that it overlaps.
 /// </remarks>
 internal sealed class IdleRecorder
 {
@@ -16,7 +16,7 @@ internal sealed class IdleRecorder
     /// </summary>
     private static readonly SimDuration Threshold = SimDuration.FromSeconds(30);
 
-    /// <summary>The draw of a loading time that hardly any node exceeds.</summary>
+    /// <summary>The random draw that gives the 99.99th percentile of the time to load a node's state.</summary>
     private const ulong SlowestLoadDraw = ulong.MaxValue - ulong.MaxValue / 10_000;
 
     private readonly ObservedState state;
@@ -53,6 +53,7 @@ internal sealed class IdleRecorder
                 break;
             case Notice.Finalized { Block.Height: var height }:
                 RecordHeight(ref highestFinal, height, finalized, at);
+                // An execution node whose last epoch is over has nothing left to execute.
                 if (state.RoleOf(node) == Role.Execution && !state.Run.Nodes[node].HasLeft(state.FinalState))
                     RecordReceived(node, at);
                 else RecordProgress(node, at);
@@ -97,8 +98,9 @@ internal sealed class IdleRecorder
         foreach (Period period in periods)
         {
             NodeCases nodeCases = cases[period.Node];
+            List<SimTime> networkProgress = state.RoleOf(period.Node) == Role.Execution ? executed : finalized;
             bool isStuck = period is { Until: null, StuckAt: { } since } && !nodeCases.IsDiverged
-                && HasProgressedSince(state.RoleOf(period.Node) == Role.Execution ? executed : finalized, since);
+                && HasProgressedSince(networkProgress, since);
             int first = period.FirstCase;
             // An outdated node can stop just before the new rules activate. Attribute its idle period to being on the
             // old version, not to its preceding start.
@@ -124,9 +126,14 @@ internal sealed class IdleRecorder
         times.Add(at);
     }
 
-    private static bool HasProgressedSince(List<SimTime> progress, SimTime since) =>
-        progress.FindIndex(at => at >= since) is >= 0 and var next && progress[^1] >= progress[next] + Threshold;
+    /// <summary>Whether the network's progress since a time spans at least the threshold.</summary>
+    private static bool HasProgressedSince(List<SimTime> progress, SimTime since)
+    {
+        int next = progress.FindIndex(at => at >= since);
+        return next >= 0 && progress[^1] >= progress[next] + Threshold;
+    }
 
+    /// <summary>When a started node can work at the latest. Only a restarted or joining execution node must load its state first.</summary>
     private SimTime ReadyAt(int node, SimTime start) => state.RoleOf(node) == Role.Execution && start > SimTime.Zero
         ? SimTime.Max(start + loading, watches[node].ReloadedAt)
         : start;
@@ -142,7 +149,8 @@ internal sealed class IdleRecorder
     private void RecordReceived(int node, SimTime at)
     {
         Watch watch = watches[node];
-        if (at < watch.ReadyAt || (state.Run.Pipeline is null && state.RoleOf(node) == Role.Execution)) return;
+        bool isExecutionUnsimulated = state.Run.Pipeline is null && state.RoleOf(node) == Role.Execution;
+        if (at < watch.ReadyAt || isExecutionUnsimulated) return;
         if (watch.ReceivesSince is not { } since)
         {
             (watch.ReceivesSince, watch.CasesAtReceiving) = (at, cases[node].Indexes.Count);
@@ -154,10 +162,8 @@ internal sealed class IdleRecorder
         }
     }
 
-    /// <summary>
-    /// Opens an idle period. It is attributed to the node's first event (upgrade, restart, ...) since it last made
-    /// progress or, without one, to its latest event.
-    /// </summary>
+    /// <summary>Opens an idle period. It is attributed to the node's first case since it last made progress or, without one, to its latest case.</summary>
+    /// <param name="caseCount">How many cases the node had when the period began; null if it begins now.</param>
     private void Open(int node, SimTime from, int? caseCount = null)
     {
         Watch watch = watches[node];
@@ -167,15 +173,13 @@ internal sealed class IdleRecorder
         periods.Add(watch.Open = new Period(node, from, firstCase, hasWorked));
     }
 
-    /// <summary>
-    /// A node's state since its last progress. Its events (upgrades, restarts, ...) are numbered per node.
-    /// </summary>
+    /// <summary>A node's state since its last progress. Its cases are numbered per node.</summary>
     private sealed class Watch
     {
-        /// <summary>How many events (upgrades, restarts, ...) the node had had when it last made progress.</summary>
+        /// <summary>How many cases the node had when it last made progress.</summary>
         public int CasesAtProgress { get; set; }
 
-        /// <summary>The index of the node's first event (such as an upgrade) with its current image.</summary>
+        /// <summary>The number of the node's first case with its current image.</summary>
         public int FirstWithImage { get; set; }
 
         /// <summary>When the node's process will have loaded its state.</summary>
@@ -187,7 +191,7 @@ internal sealed class IdleRecorder
         /// <summary>When the node's process began receiving blocks.</summary>
         public SimTime? ReceivesSince { get; set; }
 
-        /// <summary>How many events (upgrades, restarts, ...) preceded <see cref="ReceivesSince"/>.</summary>
+        /// <summary>How many cases preceded <see cref="ReceivesSince"/>.</summary>
         public int CasesAtReceiving { get; set; }
 
         /// <summary>Whether the node has exited by itself with its current image.</summary>

@@ -3,8 +3,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>The version beacons that each node has indexed, inferred from its notices.</summary>
-/// <remarks>A strategy may make a node's rules depend on them.</remarks>
+/// <summary>The version beacons that each node has stored, inferred from its notices.</summary>
+/// <remarks>A version beacon is a service event that lists the heights from which versions are required. An upgrade strategy may make a node's rules depend on the beacons that it knows.</remarks>
 internal sealed class KnownBeacons
 {
     private readonly BeaconKnowledge knowledge;
@@ -41,10 +41,12 @@ internal sealed class KnownBeacons
         switch (notice)
         {
             case Notice.Finalized { Block: var block }:
-                ref (Block? Block, List<ServiceEvent> Events) last = ref recent[block.Height.Value % 4];
+                ref (Block? Block, List<ServiceEvent> Events) last =
+                    ref recent[block.Height.Value % (ulong)recent.Length];
                 if (!ReferenceEquals(last.Block, block)) last = (block, EventsOf(block));
                 List<ServiceEvent> events = last.Events;
                 if (events.Count == 0) break;
+                // Only a block's last beacon is stored.
                 byNode[node].AddLastOf(block.Height, events);
                 all.AddLastOf(block.Height, events);
                 break;

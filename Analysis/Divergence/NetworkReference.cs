@@ -7,9 +7,8 @@ namespace FlowSim.Analysis.Divergence;
 /// <remarks>
 /// <para>The reference result of a height is the sealed one. At a height that is never sealed, the largest group of
 /// execution nodes gives the reference. Only results that extend the previous reference qualify, as no other could be
-/// sealed. Only the rules are taken from the reference, so a bug's result stays incorrect.</para> <para>A height is
-/// decided by its seal or by the end of the run. Trace events wait here until every height that they can concern is
-/// decided.</para>
+/// sealed. Only the rules are taken from the reference, so a bug's result stays incorrect.</para>
+/// <para>A height is decided by its seal or by the end of the run. Trace events wait here until every height that they can concern is decided. Throughout, rules are identified by the index of the image that introduced them, so a higher index means newer rules.</para>
 /// </remarks>
 internal sealed class NetworkReference
 {
@@ -38,6 +37,7 @@ internal sealed class NetworkReference
         rulesOf = new int[upgrade.Images.Count];
         for (int i = 1; i < rulesOf.Length; i++)
         {
+            // A separate bug fix for the first image keeps that image's rules, 0.
             if (i == upgrade.Runbook?.PreviousFix && i != upgrade.Runbook.Fix) continue;
             bool isSame = upgrade.Images[i].Behaviours.SequenceEqual(upgrade.Images[i - 1].Behaviours);
             rulesOf[i] = isSame ? rulesOf[i - 1] : i;
@@ -83,8 +83,12 @@ internal sealed class NetworkReference
     }
 
     /// <summary>The height from which the network applied a change permanently; null if it never did.</summary>
-    public Height? KeptFrom(SpecifiedChange change) =>
-        rulesAt[^1] < change.Image ? null : new Height((ulong)rulesAt.FindLastIndex(rules => rules < change.Image) + 1);
+    public Height? KeptFrom(SpecifiedChange change)
+    {
+        if (rulesAt[^1] < change.Image) return null;
+        int lastHeightWithOlderRules = rulesAt.FindLastIndex(rules => rules < change.Image);
+        return new Height((ulong)lastHeightWithOlderRules + 1);
+    }
 
     /// <summary>
     /// Dequeues the oldest waiting trace event, once the rules are known for every height that it concerns.
@@ -120,9 +124,13 @@ internal sealed class NetworkReference
     /// caused by a bug rank last.
     /// </summary>
     private Group? FindLargestGroup(ulong height) => undecided.GetValueOrDefault(height)?
-        .Where(group => (previousReference is null || group.Result.PreviousId == previousReference)
-            && finalized.GetValueOrDefault(height, group.Result.BlockId) == group.Result.BlockId)
-        .MinBy(group => (HasBug(group), -group.Members.Count, group.Rules));
+        .Where(group => CouldBeSealed(group.Result, height))
+        .MinBy(group => (IsBuggy: HasBug(group), LargestFirst: -group.Members.Count, OldestFirst: group.Rules));
+
+    /// <summary>Whether a result extends the previous reference, and is for the finalized block if there is one.</summary>
+    private bool CouldBeSealed(ExecutionResult result, ulong height) =>
+        (previousReference is null || result.PreviousId == previousReference)
+        && finalized.GetValueOrDefault(height, result.BlockId) == result.BlockId;
 
     /// <summary>Records which rules applied at the next height.</summary>
     /// <remarks>
@@ -134,8 +142,9 @@ internal sealed class NetworkReference
     {
         int before = rulesAt[^1];
         int rules = reference is { Members.Count: > 0 } ? reference.Rules : before;
-        if (rules < before && reference!.Members.ContainsValue(before) && !Differ(before, rules, reference.Result))
-            rules = before;
+        bool onlySeemsToRevert = rules < before && reference!.Members.ContainsValue(before)
+            && !Differ(before, rules, reference.Result);
+        if (onlySeemsToRevert) rules = before;
         rulesAt.Add(rules);
         previousReference = reference?.Result.Id ?? previousReference;
         undecided.Remove(DecidedHeight);

@@ -3,10 +3,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>
-/// Tracks one node's divergence cases (upgrades, restarts, ...): when the node diverges, in which case, and when it is
-/// repaired.
-/// </summary>
+/// <summary>Tracks one node's divergence cases: when the node diverges, which case is to blame, and when it is repaired.</summary>
+/// <remarks>A case is an occasion to diverge, such as an upgrade, restart or restore. Fields identify a case by its index in the shared list. A node is exposed while it processes blocks under rules other than the specified ones. A cold bug strikes only in a process's first blocks.</remarks>
 /// <param name="all">The shared list of all nodes' cases, which this class extends and updates.</param>
 /// <param name="diverged">Called for each new divergence.</param>
 internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<DivergenceCase> diverged)
@@ -20,35 +18,22 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <summary>The index of the case that began with the node's latest counted start.</summary>
     private int startCase = NoCase;
 
-    /// <summary>If a bug that strikes only young processes made the node diverge, the height from which it no longer
-    /// does.</summary>
+    /// <summary>If a cold bug made the node diverge, the height from which the process is too old for it.</summary>
     private Height? warmAt;
 
     /// <summary>The index of the latest case known to have its <c>ObservedAt</c> set.</summary>
     private int observedCase = NoCase;
 
-    /// <summary>
-    /// The index of the latest event (upgrade, restore, ...) that changed the node's image, its disk or the rules that
-    /// apply to it.
-    /// </summary>
+    /// <summary>The latest case that changed the node's image, its disk or the rules that apply to it.</summary>
     private int causeCase = NoCase;
 
-    /// <summary>
-    /// The node's ongoing use of the wrong rules: the index of the event (such as a restart) that caused it, and the
-    /// heights covered so far.
-    /// </summary>
+    /// <summary>The ongoing exposure: the case that caused it, and the heights covered so far.</summary>
     private (int Case, Height First, Height Last)? exposure;
 
-    /// <summary>
-    /// The unrepaired divergence: the index of the event (such as a restart) that led to it, its height, and whether a
-    /// version mismatch caused it.
-    /// </summary>
+    /// <summary>The unrepaired divergence: the case to blame, its height, and whether exposure caused it.</summary>
     private (int Case, Height Height, bool WasExposed)? unrepaired;
 
-    /// <summary>
-    /// The index of the event (such as an upgrade) that brought the node's bugs, and the first height processed
-    /// since.
-    /// </summary>
+    /// <summary>The case that brought the node's bugs, and the first height processed since.</summary>
     private (int Case, Height? First) installed;
 
     private string imageAtDivergence = "";
@@ -61,14 +46,13 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <summary>The indexes of the node's cases in the shared list.</summary>
     public IReadOnlyList<int> Indexes => indexes;
 
-    /// <summary>
-    /// The number of events (upgrades, restarts, ...) that the node had before its current process started.
-    /// </summary>
+    /// <summary>The position in <see cref="Indexes"/> of the current process's first case.</summary>
     public int FirstOfStart { get; private set; }
 
     /// <summary>Marks a process start; call it before opening that start's divergence cases.</summary>
     public void Start() => (FirstOfStart, hasProcessed) = (indexes.Count, false);
 
+    /// <summary>Ends the node's latest case, and opens a new one.</summary>
     /// <param name="hadBugs">Whether the node's previous image had all bugs of this one.</param>
     public void Open(CaseKind kind, string image, SimTime at, ulong stateHeight, bool hadBugs = false)
     {
@@ -91,6 +75,7 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         if (hasNewRules || kind != CaseKind.Restart) causeCase = latestCase;
     }
 
+    /// <summary>Records that the node had a chance to diverge in its latest case, unless it had one before.</summary>
     public void Observe(SimTime at)
     {
         if (observedCase == latestCase) return;
@@ -115,6 +100,7 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         else if (height > exposure?.Last) EndExposure(at);
         installed.First ??= height;
         if (isInherited) trigger = null;
+        // A node that processes heights from before it got the bug was rewound, and the case that rewound it is to blame.
         int bugCase = height < installed.First ? causeCase : installed.Case;
         int blamedCase = trigger switch
         {
@@ -124,7 +110,7 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
             _ when isInherited => causeCase,
             _ => isBug ? bugCase : latestCase,
         };
-        if (isWrong) Diverge(blamedCase, height, isExposed && trigger is null, at, trigger);
+        if (isWrong) Diverge(blamedCase, height, isExposed: isExposed && trigger is null, at, trigger);
         else if (unrepaired is { } open && IsRepairedBy(open, height, isExposed)) Repair(open.Case, at);
     }
 
@@ -134,7 +120,8 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// </summary>
     public void Executes(Height height)
     {
-        for (int i = FirstOfStart; !hasProcessed && i < indexes.Count; i++)
+        if (hasProcessed) return;
+        for (int i = FirstOfStart; i < indexes.Count; i++)
         {
             if (all[indexes[i]].StateHeight >= height.Value)
                 all[indexes[i]] = all[indexes[i]] with { StateHeight = height.Value - 1 };
@@ -176,13 +163,16 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
             : null;
         (unrepaired, imageAtDivergence) = ((blamedCase, height, isExposed), all[latestCase].Image);
         EndLatest(at);
-        NodeDivergence? earlier = all[blamedCase].Divergence;
-        all[blamedCase] = all[blamedCase] with
+        if (all[blamedCase].Divergence is { } earlier)
         {
-            Divergence = earlier is null ? new NodeDivergence(at, height.Value) { Trigger = trigger }
-                : earlier with { RepairedAt = null },
-        };
-        if (earlier is null) diverged(all[blamedCase]);
+            // A case has one divergence, which a relapse reopens.
+            all[blamedCase] = all[blamedCase] with { Divergence = earlier with { RepairedAt = null } };
+            return;
+        }
+
+        var firstDivergence = new NodeDivergence(at, height.Value) { Trigger = trigger };
+        all[blamedCase] = all[blamedCase] with { Divergence = firstDivergence };
+        diverged(all[blamedCase]);
     }
 
     /// <summary>Whether a correct result proves that the node is repaired.</summary>

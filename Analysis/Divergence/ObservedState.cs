@@ -9,6 +9,7 @@ namespace FlowSim.Analysis.Divergence;
 /// The observed run state that divergence recorders share. Each notice updates it before they receive the notice; a
 /// node's new image is recorded afterwards.
 /// </summary>
+/// <remarks>It knows which nodes are online with which image, how far the chain has got, and how far each rule change has: its announcement is emitted, then sealed, and the change activates when a block under its rules is finalized.</remarks>
 internal sealed class ObservedState
 {
     private static readonly SimDuration OutdatedAfter = SimDuration.FromSeconds(60);
@@ -46,6 +47,7 @@ internal sealed class ObservedState
     /// <summary>The highest height finalized by any node.</summary>
     public Height Final { get; private set; }
 
+    /// <summary>The protocol state of the highest finalized block.</summary>
     internal CommittedState? FinalState { get; private set; }
 
     /// <summary>The highest height whose seal any node has finalized.</summary>
@@ -60,7 +62,7 @@ internal sealed class ObservedState
     /// <summary>How many rule changes have activated: the network has finalized a block under their rules.</summary>
     public int Passed => specification.Changes.Count(change => ProgressOf(change).Passed is not null);
 
-    /// <summary>How many of the <see cref="Changes"/> have activated.</summary>
+    /// <summary>Like <see cref="Passed"/>, but without compiled-in forks that a release postponed or withdrew.</summary>
     internal int Activations =>
         specification.Changes.Count(change => ProgressOf(change).Passed is not null
             && specification.IsActivation(change));
@@ -85,7 +87,7 @@ internal sealed class ObservedState
     public IReadOnlyList<Trigger> Triggers() =>
     [
         .. specification.Changes.Select(change =>
-            new Trigger(change, FirstOf(change), FirstOf(change) <= Final, ProgressOf(change).Announced)),
+            new Trigger(change, FirstOf(change), IsPassed: FirstOf(change) <= Final, ProgressOf(change).Announced)),
     ];
 
     /// <summary>When each rule change was announced and activated.</summary>
@@ -182,10 +184,13 @@ internal sealed class ObservedState
     /// <summary>
     /// Whether an event requests a version upgrade that the sealing block's protocol state did not schedule.
     /// </summary>
-    private static bool IsRejected(ServiceEvent serviceEvent, Block within) =>
-        serviceEvent is ServiceEvent.Activation requested && within.State is KeyValueSnapshot state
-        && (requested is ServiceEvent.ExecutionVersionUpgrade ? state.Execution.Upgrade : state.Upgrade)?.Version
-            != requested.NewVersion;
+    private static bool IsRejected(ServiceEvent serviceEvent, Block within)
+    {
+        if (serviceEvent is not ServiceEvent.Activation requested || within.State is not KeyValueSnapshot state)
+            return false;
+        var scheduled = requested is ServiceEvent.ExecutionVersionUpgrade ? state.Execution.Upgrade : state.Upgrade;
+        return scheduled?.Version != requested.NewVersion;
+    }
 
     private IEnumerable<Progress> AnnouncedBy(ServiceEvent serviceEvent) =>
         specification.Possible.Where(change => change.IsAnnouncedBy(serviceEvent)).Select(ProgressOf);
@@ -200,6 +205,7 @@ internal sealed class ObservedState
 
         public SimTime? Sealed { get; set; }
 
+        /// <summary>The height of the block that sealed the announcement.</summary>
         public Height? Announced { get; set; }
 
         /// <summary>The first finalized height under the change, if it is not known in advance.</summary>
@@ -250,9 +256,9 @@ internal static class Rejoins
 
         if (last is not { } newest) return ClassifyWithoutMissedChange(in start, before, triggers, specification);
         if (!specification.IsNewFor(newest.Change, start.Image)) return RejoinClass.ReturnedOutdated;
-        return start.IsRestored ? RejoinClass.RestoredBackup
-            : missed > 1 ? RejoinClass.SkippedUpgrade
-            : start.Cause == StopCause.Outdated ? RejoinClass.UpgradedAfterStop : RejoinClass.ReturnedUpgraded;
+        if (start.IsRestored) return RejoinClass.RestoredBackup;
+        if (missed > 1) return RejoinClass.SkippedUpgrade;
+        return start.Cause == StopCause.Outdated ? RejoinClass.UpgradedAfterStop : RejoinClass.ReturnedUpgraded;
     }
 
     private static RejoinClass ClassifyWithoutMissedChange(

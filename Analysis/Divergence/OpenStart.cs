@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>A process start whose outcome is still being recorded.</summary>
+/// <summary>A process start whose outcome is still being recorded: its exposure to the wrong rules, its incorrect results, their detection and the repair.</summary>
 internal sealed class OpenStart(ProcessStart start)
 {
     /// <summary>
@@ -14,7 +14,8 @@ internal sealed class OpenStart(ProcessStart start)
     private readonly List<Detection> detections = [];
     private readonly List<WrongBlocks> wrongRanges = [];
     private long exposedChunks;
-    /// <summary>The log probability that none of the exposed chunks differs.</summary>
+
+    /// <summary>The log probability that no exposed chunk gets an incorrect result.</summary>
     private double logOfNone;
     private OpenStart? inheritedFrom;
     private (ulong Height, SimTime At)? firstWrong;
@@ -38,6 +39,7 @@ internal sealed class OpenStart(ProcessStart start)
     public void Exposed(BlockId block, int count, double perChunk)
     {
         exposedBlocks.Add(block);
+        // A node that is still diverged cannot diverge again, so these chunks add no risk.
         if (hasWrongHistory) return;
         exposedChunks += count;
         logOfNone += count * Sensitivity.LogOfNone(perChunk);

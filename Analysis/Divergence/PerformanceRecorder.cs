@@ -13,10 +13,10 @@ internal sealed class PerformanceRecorder(RunSpec run)
     private readonly Dictionary<BlockId, Pending> pending = [];
     private readonly List<PerformanceBin> bins = [];
 
-    /// <summary>When each open transaction was first submitted.</summary>
+    /// <summary>When each transaction that is not yet sealed, expired or refused was first submitted.</summary>
     private readonly Dictionary<TransactionId, SimTime> submitted = [];
 
-    /// <summary>The consensus nodes of a run whose blocks do not name them.</summary>
+    /// <summary>The consensus committee, without Byzantine twins, for blocks that carry no protocol state to name it.</summary>
     private readonly NodeId[] participants = [.. Enumerable.Range(0, run.Nodes.Count)
         .Where(node => run.Nodes[node] is { IsParticipant: true, TwinOf: null }).Select(node => new NodeId(node))];
 
@@ -25,6 +25,7 @@ internal sealed class PerformanceRecorder(RunSpec run)
 
     public IReadOnlyList<PerformanceBin> Bins => bins;
 
+    /// <summary>Creates the recorder; null unless a release may be faster or slower than its predecessor.</summary>
     public static PerformanceRecorder? Of(RunSpec run) => run.MayChangeSpeed ? new(run) : null;
 
     public void On(in TraceEvent entry)
@@ -70,14 +71,17 @@ internal sealed class PerformanceRecorder(RunSpec run)
     private void FirstFinalized(Block block, SimTime at)
     {
         finalizedHeight = block.Height;
+        // The other blocks of this height are orphaned.
         foreach ((BlockId id, Pending other) in pending)
         {
             if (other.Height == finalizedHeight && id != block.Id) pending.Remove(id);
         }
 
-        if (block.Payload is not Payload.Main { LastSeal.Height.Value: > 0 and var sealedHeight }) return;
+        ulong sealedHeight = (block.Payload as Payload.Main)?.LastSeal?.Height.Value ?? 0;
+        if (sealedHeight == 0) return;
         hasBegun = true;
-        Add(at, new PerformanceBin(0, 0, 1, (long)(finalizedHeight.Value - sealedHeight)));
+        long sealingLag = (long)(finalizedHeight.Value - sealedHeight);
+        Add(at, new PerformanceBin(Timed: 0, FinalityMicroseconds: 0, Finalized: 1, sealingLag));
     }
 
     private void CountFinalization(NodeId node, Block block, Pending open, SimTime at)
@@ -97,8 +101,9 @@ internal sealed class PerformanceRecorder(RunSpec run)
         open.IsAwaited[node.Index] = false;
         if (2 * open.Weight <= open.TotalWeight) return;
         pending.Remove(block.Id);
-        if (hasBegun) Add(at, new PerformanceBin(Timed: 1, (at - open.Published).Nanoseconds / 1_000, Finalized: 0,
-            SealingLag: 0, at));
+        if (!hasBegun) return;
+        long microseconds = (at - open.Published).Nanoseconds / 1_000;
+        Add(at, new PerformanceBin(Timed: 1, microseconds, Finalized: 0, SealingLag: 0, LastTimed: at));
     }
 
     /// <summary>The index of an instant's bin, which is added if necessary.</summary>

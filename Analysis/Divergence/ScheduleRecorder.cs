@@ -9,8 +9,10 @@ internal sealed class ScheduleRecorder(IReadOnlyList<Rollout> rollouts)
 {
     private readonly List<PhaseStart> phases = [];
     private readonly HashSet<(ulong Epoch, EpochPhase Before, EpochPhase After)> seen = [];
+
+    /// <summary>Begins with the first wave of each rollout, at the rollout's index. Later waves are appended.</summary>
     private readonly List<WavePeriod> waves =
-        [.. rollouts.Select((rollout, i) => new WavePeriod(i, 0, rollout.From, null))];
+        [.. rollouts.Select((rollout, i) => new WavePeriod(Rollout: i, Wave: 0, rollout.From, Until: null))];
 
     public IReadOnlyList<PhaseStart> Phases => [.. phases];
 
@@ -30,8 +32,8 @@ internal sealed class ScheduleRecorder(IReadOnlyList<Rollout> rollouts)
     {
         int open = waves.FindLastIndex(wave => wave.Rollout == review.Rollout);
         waves[open] = waves[open] with { Until = at };
-        if (review.GoesOn && review.Wave + 1 < rollouts[review.Rollout].Waves.Count)
-            waves.Add(new WavePeriod(review.Rollout, review.Wave + 1, at, null));
+        bool startsNextWave = review.GoesOn && review.Wave + 1 < rollouts[review.Rollout].Waves.Count;
+        if (startsNextWave) waves.Add(new WavePeriod(review.Rollout, review.Wave + 1, From: at, Until: null));
     }
 
     /// <summary>

@@ -65,6 +65,7 @@ internal sealed class StageProgress(StageProgress? finality = null)
 
     public StageTimeline Course(string name, SimTime end) => new(name, [.. Standstills(end)], Outages(end));
 
+    /// <summary>For each height whose latency exceeds the normal one by more than the tolerance, the period from when it was due until it was reached.</summary>
     private IEnumerable<Outage> Delays(SimTime end)
     {
         SimDuration normal = NormalLatency();
@@ -82,17 +83,22 @@ internal sealed class StageProgress(StageProgress? finality = null)
         List<SimDuration> delays = [];
         for (int height = 1; height < reachedAt.Count && LatencyStart(height) is { } start; height++)
             delays.Add(SimDuration.Max(SimDuration.Zero, reachedAt[height] - start));
-        return delays.Chunk(BatchBlocks).Where(batch => batch.Length == BatchBlocks || delays.Count < BatchBlocks)
-            .Select(batch => batch.Order().ElementAt(batch.Length / 2)).DefaultIfEmpty(SimDuration.Zero).Min();
+        // An incomplete batch counts only if it is the only one.
+        IEnumerable<SimDuration> medians = delays.Chunk(BatchBlocks)
+            .Where(batch => batch.Length == BatchBlocks || delays.Count < BatchBlocks)
+            .Select(batch => batch.Order().ElementAt(batch.Length / 2));
+        return medians.DefaultIfEmpty(SimDuration.Zero).Min();
     }
 
     /// <summary>The time from which a height's latency is measured; null while the height is not finalized.</summary>
-    private SimTime? LatencyStart(int height) => finality is null ? reachedAt[Math.Max(0, height - RateBlocks)]
-        : height < finality.reachedAt.Count ? finality.reachedAt[height]
-        : null;
+    private SimTime? LatencyStart(int height)
+    {
+        if (finality is null) return reachedAt[Math.Max(0, height - RateBlocks)];
+        return height < finality.reachedAt.Count ? finality.reachedAt[height] : null;
+    }
 }
 
-/// <summary>Tracks downtime and incorrect scripts: an upgrade that halts is safe, but costs availability.</summary>
+/// <summary>What an upgrade costs clients: the progress of each stage, and incorrect script answers.</summary>
 internal sealed class Availability
 {
     private readonly Height[] executed;

@@ -31,6 +31,7 @@ internal sealed class StateHeights(IReadOnlyList<NodeSpec> nodes)
             case Notice.Executed { Result.Height: var height }:
                 executed[node] = height.Value;
                 break;
+            // A process starts. Height 0 means that its disk is empty.
             case Notice.Runs { Head: var head }:
                 heads[node] = head.Value;
                 if (head.Value == 0) executed[node] = 0;

@@ -1,12 +1,12 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>What rates and reports know of a <see cref="CaseKind"/>.</summary>
+/// <summary>The properties and wording of a <see cref="CaseKind"/>, a kind of event after which a node may diverge.</summary>
 /// <param name="IsStart">Whether the case begins with a new process.</param>
 /// <param name="IsRejoin">Whether the node returns to the network, or enters it, without a planned upgrade.</param>
-/// <param name="Recurs">Whether such cases go on at their own rate for as long as a run lasts.</param>
-/// <param name="Noun">What one case is counted as.</param>
-/// <param name="OfMany">When several nodes diverged: "after restores".</param>
-/// <param name="OfOne">When one node diverged, up to its image: "after a restart on".</param>
+/// <param name="Recurs">Whether such cases keep occurring at their own rate for as long as a run lasts.</param>
+/// <param name="Noun">The word for one case in a count, such as "restore".</param>
+/// <param name="OfMany">Ends a sentence on several nodes that diverged: "after restores".</param>
+/// <param name="OfOne">Follows one node that diverged, and precedes its image's name: "after a restart on".</param>
 internal sealed record CaseTraits(bool IsStart, bool IsRejoin, bool Recurs, string Noun, string OfMany, string OfOne);
 
 /// <summary>The table of the kinds of divergence case. Every list of kinds is derived from it.</summary>

@@ -25,7 +25,10 @@ internal enum NodeStallState : byte
     CatchingUp,
     CrashedOnChunk,
     SealPoolFull,
+
+    /// <summary>A consensus node exited on conflicting seals.</summary>
     SawFork,
+
     NoBeaconKey,
     CannotDecode,
     RejectsProposals,
@@ -60,6 +63,8 @@ internal enum NodeStallState : byte
 
     /// <summary>An execution node lacks a collection, and is no longer served as it is not a member.</summary>
     Leaving,
+
+    /// <summary>A consensus node exited because too few verification nodes remained for a chunk.</summary>
     LacksVerifiers,
 
     /// <summary>It exited on a block that commits an epoch without a setup phase.</summary>
@@ -76,7 +81,7 @@ internal readonly record struct InvolvedNode(string Name, NodeStallState How, st
 }
 
 /// <summary>The diagnosed cause of a disruption, with the block and the nodes involved.</summary>
-/// <param name="Height">The block concerned.</param>
+/// <param name="Height">The block that was held up; 0 if the cause concerns none.</param>
 internal sealed record Blocker(StallCause Cause, ulong Height, IReadOnlyList<InvolvedNode> Nodes)
 {
     /// <summary>The chunk, the cluster or the epoch, if the cause concerns one.</summary>
@@ -93,21 +98,22 @@ internal sealed record Blocker(StallCause Cause, ulong Height, IReadOnlyList<Inv
 }
 
 /// <summary>A period in which a stage stalls or falls behind, or of epoch fallback mode, with its cause.</summary>
-/// <param name="View">The newest view when it began.</param>
+/// <param name="View">The newest view when the disruption began.</param>
+/// <param name="Obstacle">The cause.</param>
 /// <param name="Held">How long that cause lasted. Others may have preceded or followed it.</param>
 internal sealed record Disruption(StalledStage Stage, Outage During, ulong View, Blocker Obstacle, SimDuration Held)
 {
     public bool IsStall => Stage is StalledStage.Finalization or StalledStage.Sealing;
 
-    /// <summary>Whether a whole stage stops, so that its length is a time that clients wait.</summary>
+    /// <summary>Whether a whole stage stops, so that clients wait for as long as the disruption lasts.</summary>
     public bool HasLength => IsStall || Stage is StalledStage.Collection;
 
     /// <summary>When the cause was first seen.</summary>
     public SimTime SeenAt { get; init; } = During.From;
 
-    /// <summary>Whether operators diagnosed an outage during it, which a planned pause does not need.</summary>
+    /// <summary>Whether operators had to diagnose an outage during the disruption. A planned pause needs no diagnosis.</summary>
     public bool WasDiagnosed { get; init; }
 
-    /// <summary>The stalls of execution during it that had another cause; null for none.</summary>
+    /// <summary>The execution stalls with another cause that fell within this disruption; null for none.</summary>
     public IReadOnlyList<Disruption>? OfExecution { get; init; }
 }

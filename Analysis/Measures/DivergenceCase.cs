@@ -20,17 +20,13 @@ internal sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, str
     /// </summary>
     public SimTime? ObservedAt { get; init; }
 
-    /// <summary>
-    /// When the node diverged or had its next event (upgrade, restart, ...); null if neither happened.
-    /// </summary>
+    /// <summary>When the node diverged or its next case began; null if neither happened.</summary>
     public SimTime? EndedAt { get; init; }
 
-    /// <summary>
-    /// The period in which this event (such as a restart) made the node use the wrong rules; null if it never did.
-    /// </summary>
+    /// <summary>The period in which this case made the node use other rules than the specified ones; null if it never did.</summary>
     public Outage? Exposure { get; init; }
 
-    /// <summary>The divergence attributed to this event; null for none.</summary>
+    /// <summary>The divergence attributed to this case; null for none.</summary>
     public NodeDivergence? Divergence { get; init; }
 
     /// <summary>
@@ -61,8 +57,9 @@ internal sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, str
 internal readonly record struct CaseGroup(bool IsImageNew, bool? IsStateOld)
 {
     /// <summary>For instance <c>new image, old state</c>.</summary>
-    internal string Label => $"{(IsImageNew ? "new" : "old")} image"
-        + (IsStateOld is { } isOld ? $", {(isOld ? "old" : "new")} state" : "");
+    internal string Label => IsStateOld is { } isOld ? $"{ImageLabel}, {(isOld ? "old" : "new")} state" : ImageLabel;
+
+    private string ImageLabel => IsImageNew ? "new image" : "old image";
 }
 
 /// <summary>A divergence: a node's state or result becomes incorrect.</summary>
@@ -106,8 +103,7 @@ internal sealed record DivergenceLog(
     /// <summary>The waves of all rollouts, as far as each got.</summary>
     public IReadOnlyList<WavePeriod> Waves { get; init; } = [];
 
-    /// <summary>For each node that was offline at the end, the case that a start would then have opened. Its time is
-    /// unknown, and zero.</summary>
+    /// <summary>For each node that was offline at the end of the run, the case that its next start would have opened. These cases never began, so their <see cref="DivergenceCase.BeganAt"/> is zero.</summary>
     internal IReadOnlyList<DivergenceCase> NextStarts { get; init; } = [];
 
     /// <summary>Distinct nodes that diverged at any time.</summary>

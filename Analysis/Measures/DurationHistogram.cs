@@ -78,6 +78,7 @@ public sealed class DurationHistogram
             {
                 double share = (rank - below) / count;
                 double within = (bin + share) * BinSeconds;
+                // The first bin also holds the negative samples, so it reaches down to the shortest.
                 if (bin == 0 && shortest < SimDuration.Zero) within += (1 - share) * shortest.TotalSeconds;
                 return Math.Clamp(within, shortest.TotalSeconds, longest.TotalSeconds);
             }

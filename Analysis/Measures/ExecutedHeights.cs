@@ -73,8 +73,7 @@ internal sealed class ExecutedHeights(int node, int image)
         foreach (Point point in all) Append(point);
     }
 
-    /// <summary>The newest point replaces the one before it for as long as one line fits all that were replaced.
-    /// </summary>
+    /// <summary>Adds a point. It replaces the last point if a straight line to it still passes within the tolerance of all dropped ones.</summary>
     private void Append(Point next)
     {
         if (ContinuesLine(next)) points.RemoveAt(points.Count - 1);

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The indicators of whether a run's network worked, whatever the cause. Times are simulated.</summary>
+/// <summary>The indicators of whether a run's network worked, whatever the cause. Reports derive a run's symptoms from them.</summary>
+/// <remarks>In order: seals, stalls, transactions, nodes, and the epoch schedule. Times are simulated. Time compression shortens the operators' waits, so a stall that such a wait causes is longer in real time (<see cref="RealClock"/>).</remarks>
 internal sealed record Health
 {
     /// <summary>When the run ended; null if only its values are known.</summary>
@@ -16,17 +17,16 @@ internal sealed record Health
     /// <summary>The blocks that were sealed without approvals.</summary>
     public int UnverifiedSeals { get; init; }
 
-    /// <summary>The longest stalls of each stage that last a minute, or may do so in real time.</summary>
+    /// <summary>Each stage's longest stalls that last a minute or more, or might in real time.</summary>
     public IReadOnlyList<Stall> Stalls { get; init; } = [];
 
-    /// <summary>Of execution's stalls that are too short for <see cref="Stalls"/>, the longest unplanned and the
-    /// longest planned one. Disruptions have the short stalls of the other stages.</summary>
+    /// <summary>The longest unplanned and the longest planned stall of execution that are too short for <see cref="Stalls"/>. The short stalls of other stages are in <see cref="Measurement.Disruptions"/>.</summary>
     public IReadOnlyList<Stall> ShortStalls { get; init; } = [];
 
     /// <summary>The stalls of sealing in which operators made a repair.</summary>
     public IReadOnlyList<Outage> Repairs { get; init; } = [];
 
-    /// <summary>Null without such blocks.</summary>
+    /// <summary>When a compressed run passed the blocks that it simulates in real time; null without such blocks.</summary>
     public RealTimeBlocks? RealTimeBlocks { get; init; }
 
     /// <summary>The operators' waits that bear on the real length of stalls and disruptions.</summary>
@@ -45,13 +45,13 @@ internal sealed record Health
     /// <summary>The largest overload of each stage, the largest backlog first.</summary>
     public IReadOnlyList<Overload> Overloads { get; init; } = [];
 
-    /// <summary>Null without load steps.</summary>
+    /// <summary>The load and the sealing lag over time; null without load steps.</summary>
     public LoadTimeline? Load { get; init; }
 
-    /// <summary>Null without clients.</summary>
+    /// <summary>How many transactions were sealed, refused and lost; null without clients.</summary>
     public TransactionFates? Fates { get; init; }
 
-    /// <summary>Null without a transaction that was sealed or still waits.</summary>
+    /// <summary>The longest waits for a seal; null if no transaction was sealed or still waits.</summary>
     public LongestWaits? LongestWaits { get; init; }
 
     /// <summary>The two minutes with the largest share of refused, lost and late transactions; null without clients.
@@ -61,7 +61,7 @@ internal sealed record Health
     /// <summary>The same for failed scripts; null without scripts.</summary>
     public LossWindow? WorstScripts { get; init; }
 
-    /// <summary>Null if full pools lost no transaction.</summary>
+    /// <summary>The transactions that full pools dropped; null for none.</summary>
     public PoolDrops? Drops { get; init; }
 
     /// <summary>The nodes' exits on errors.</summary>
@@ -70,7 +70,7 @@ internal sealed record Health
     /// <summary>The largest share of an epoch's consensus nodes that lacked its key; null if none did.</summary>
     public KeylessNodes? Keyless { get; init; }
 
-    /// <summary>What became of the nodes that the scenario singles out; null if that is not stored.</summary>
+    /// <summary>What became of the nodes that the scenario took offline, added or removed; null if that is not stored.</summary>
     public IReadOnlyList<NodeFate>? Nodes { get; init; }
 
     /// <summary>The nodes that stopped working for good while the network stayed live.</summary>
@@ -85,8 +85,7 @@ internal sealed record Health
     /// <summary>The share by which views miss the target while cruise control is saturated; null for none.</summary>
     public double? Drift { get; init; }
 
-    /// <summary>How late the last view is against true time, as a share of the time in which that arose. Null if the
-    /// error is small, or shrinks fast.</summary>
+    /// <summary>How far the last view is behind the epoch schedule, as a share of the time over which that delay arose. Null if the error is small, or shrinks fast.</summary>
     public double? ScheduleError { get; init; }
 
     /// <summary>That error in seconds.</summary>
@@ -95,7 +94,7 @@ internal sealed record Health
     /// <summary>Whether wrong clocks explain that error.</summary>
     public bool HasWrongClocks { get; init; }
 
-    /// <summary>The nodes that were due back at the end, apart from those that a fault held.</summary>
+    /// <summary>The nodes that were offline at the end but would have returned, except those that a fault kept offline.</summary>
     public IReadOnlyList<AwaitedNode> Awaited { get; init; } = [];
 
     /// <summary>The planned times of the governance transactions that were sent too late to be sealed in the run.
@@ -110,9 +109,10 @@ internal sealed record PoolDrops(long Submitted, long ByTransactionPools, long B
 
     public double Share => Count / (double)Submitted;
 
-    /// <summary>The pools that lost the most.</summary>
+    /// <summary>Blames the kind of pool that lost more transactions.</summary>
     public Blocker Cause => new(
-        ByTransactionPools >= ByGuaranteePools ? StallCause.FullTransactionPool : StallCause.FullGuaranteePool, 0, []);
+        ByTransactionPools >= ByGuaranteePools ? StallCause.FullTransactionPool : StallCause.FullGuaranteePool,
+        Height: 0, Nodes: []);
 }
 
 /// <summary>A period in which a stage made no progress.</summary>
@@ -123,7 +123,7 @@ internal sealed record Stall(StalledStage Stage, SimTime? From, SimDuration Leng
     /// <summary>Reports mention only stalls that are longer than this.</summary>
     public static readonly SimDuration ShortestReported = SimDuration.FromSeconds(10);
 
-    /// <summary>The pause that the plan has at this time; null for none.</summary>
+    /// <summary>The pause that the upgrade plan intends at this time; null for none.</summary>
     public PauseBudget? Planned { get; init; }
 
     public Outage? During => From is { } from ? new Outage(from, IsOpen ? null : from + Length) : null;
@@ -163,9 +163,8 @@ internal readonly record struct OperatorWait(
 {
     public Outage During => new(From, Until);
 
-    /// <summary>Whether it bears on a stall. Stages are held up by the waits of those that they follow.</summary>
-    /// <remarks>The first nodes to return may process a block that they already have. That ends one stall and begins
-    /// another just before the wait is over, so the wait belongs to the stall that is open after 90% of it.</remarks>
+    /// <summary>Whether this wait contributes to a stall of its own stage, or of a later stage of the pipeline.</summary>
+    /// <remarks>The first nodes to return may process a block that they already have. That ends one stall and begins another just before the wait is over, so the wait belongs to the stall that is open after 90% of it.</remarks>
     public bool BearsOn(StalledStage stage, Outage stall)
     {
         if (Effect is WaitEffect.BacksOff) return During.Overlaps(stall);
@@ -176,18 +175,18 @@ internal readonly record struct OperatorWait(
 }
 
 /// <summary>A node and the blocks by which it ends behind.</summary>
-/// <param name="IsWithRole">Whether it is an execution node, and all of these lag far behind.</param>
+/// <param name="IsWithRole">Whether it is an execution node, and all execution nodes lag far behind.</param>
 internal readonly record struct LaggingNode(string Name, long Blocks, bool IsWithRole);
 
 /// <summary>A rollout that waits for a node which does not return.</summary>
 /// <param name="Restarted">How many nodes it has restarted.</param>
 /// <param name="Planned">How many it was to restart.</param>
-/// <param name="IsOver">Whether the node is stuck for good. Otherwise it works, but falls further behind.</param>
+/// <param name="IsOver">Whether the awaited node is stuck permanently. Otherwise it works, but falls further behind.</param>
 internal sealed record HeldRollout(string Image, int Restarted, int Planned, bool IsOver);
 
 /// <summary>The real seconds per simulated second in a compressed run.</summary>
 /// <param name="Factor">The factor of the operators' schedule.</param>
-/// <param name="Downtime">The factor of downtimes, which is smaller if compression reached their floor.</param>
+/// <param name="Downtime">The factor of downtimes, which is smaller if compression reached the shortest allowed downtime.</param>
 /// <param name="SwapDelay">The factor of swap delays.</param>
 internal sealed record RealClock(int Factor, CensoredValue Downtime, CensoredValue SwapDelay)
 {

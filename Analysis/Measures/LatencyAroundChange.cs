@@ -4,6 +4,7 @@ namespace FlowSim.Analysis.Measures;
 
 /// <summary>A run's latency around its upgrade or live change. Its size does not grow with the run's length.</summary>
 /// <param name="Steps">When images, rules or settings changed. Steps in quick succession are joined.</param>
+/// <param name="Measures">Each measure's values before, during and after the change.</param>
 /// <param name="Seconds">The time that each point of a curve covers.</param>
 internal sealed record LatencyAroundChange(
     IReadOnlyList<RunPeriod> Steps, ChangePhases Phases, IReadOnlyList<PhaseValues> Measures, int Seconds,
@@ -26,7 +27,7 @@ internal enum ChangeMeasure
 
     BlockInterval,
 
-    /// <summary>The controllers' error. It has only a curve.</summary>
+    /// <summary>How far the epoch is behind schedule. It has a curve, but no <see cref="PhaseValues"/>.</summary>
     ScheduleError,
 }
 
@@ -37,7 +38,7 @@ internal sealed record RunPeriod(double From, double Until);
 internal sealed record ChangePhases(RunPeriod? Before, RunPeriod? During, RunPeriod? After);
 
 /// <summary>A measure's mean in each phase; null where it is unmeasured.</summary>
-/// <param name="Peak">The highest mean over 30 s from the first step until the last phase.</param>
+/// <param name="Peak">The highest mean over 30 s, from the first step until the phase after the change begins.</param>
 internal sealed record PhaseValues(
     ChangeMeasure Measure, CensoredValue? Before, CensoredValue? During, CensoredValue? Peak, CensoredValue? After);
 

@@ -25,7 +25,7 @@ internal enum LatencyStage : byte
 
 /// <summary>Where the time to seal of a run's transactions went.</summary>
 /// <param name="Transactions">The transactions that the latency metrics count.</param>
-/// <param name="Sealed">Those of them that the means cover.</param>
+/// <param name="Sealed">Those of them that were sealed, which the means cover.</param>
 /// <param name="Microseconds">The mean of each stage; empty if no transaction was sealed.</param>
 internal sealed record LatencyBudget(long Transactions, long Sealed, IReadOnlyList<long> Microseconds)
 {
@@ -35,10 +35,13 @@ internal sealed record LatencyBudget(long Transactions, long Sealed, IReadOnlyLi
     public IReadOnlyList<long> Numbers => [Transactions, Sealed, .. Microseconds];
 
     /// <summary>Reads <see cref="Numbers"/>; null if a record has none.</summary>
-    public static LatencyBudget? Of(IReadOnlyList<long>? numbers) =>
-        numbers is [> 0, 0] or ([> 0, > 0, ..] and { Count: 2 + StageCount })
-            ? new LatencyBudget(numbers[0], numbers[1], [.. numbers.Skip(2)])
-            : null;
+    public static LatencyBudget? Of(IReadOnlyList<long>? numbers)
+    {
+        if (numbers is not [var transactions, var sealedCount, ..] || transactions <= 0 || sealedCount < 0) return null;
+        int storedMeans = sealedCount > 0 ? StageCount : 0;
+        if (numbers.Count != 2 + storedMeans) return null;
+        return new LatencyBudget(transactions, sealedCount, Microseconds: [.. numbers.Skip(2)]);
+    }
 
     /// <summary>A stage's mean; null if no transaction was sealed.</summary>
     public double? Seconds(LatencyStage stage) => Sealed == 0 ? null : Microseconds[(int)stage] / 1e6;

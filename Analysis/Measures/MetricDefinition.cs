@@ -4,7 +4,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>A metric's name, unit, definition and comparison criterion.</summary>
-/// <remarks>The warm-up is a run's first views, which a scenario excludes with <c>warmup-views</c>.</remarks>
+/// <remarks>Where a definition mentions the warm-up, it means a run's first views, which a scenario excludes with <c>warmup-views</c>.</remarks>
 /// <param name="Name">Kebab-case and stable: a column in files, a key in scenarios.</param>
 /// <param name="Unit">s, 1/s, per 1000, share, or what is counted.</param>
 /// <param name="Meaning">What is measured, over which nodes and which time, and what is left out.</param>
@@ -74,11 +74,15 @@ internal sealed record MetricDefinition(
     /// An estimate as reports show it. A mean failure count is shown without its confidence interval, which
     /// undercovers. An infinite limit is kept, as it marks a censored value.
     /// </summary>
-    public Estimate Reported(Estimate estimate) => !CountsCases ? estimate : estimate with
+    public Estimate Reported(Estimate estimate)
     {
-        Low = double.IsInfinity(estimate.Low) ? estimate.Low : double.NaN,
-        High = double.IsInfinity(estimate.High) ? estimate.High : double.NaN,
-    };
+        if (!CountsCases) return estimate;
+        return estimate with
+        {
+            Low = double.IsInfinity(estimate.Low) ? estimate.Low : double.NaN,
+            High = double.IsInfinity(estimate.High) ? estimate.High : double.NaN,
+        };
+    }
 }
 
 /// <summary>A metric's preferred direction.</summary>
@@ -113,11 +117,11 @@ internal sealed record Criterion(PreferredDirection Preferred, Margin Margin, st
 
     /// <summary>A criterion whose margin is relative to the baseline.</summary>
     public static Criterion Relative(PreferredDirection direction, double share, string why) =>
-        new(direction, new Margin(share, true), why);
+        new(direction, new Margin(share, IsRelative: true), why);
 
     /// <summary>A criterion whose margin is in the metric's unit.</summary>
     public static Criterion Absolute(PreferredDirection direction, double width, string why) =>
-        new(direction, new Margin(width, false), why);
+        new(direction, new Margin(width, IsRelative: false), why);
 
     public string Direction => Preferred switch
     {
@@ -160,8 +164,11 @@ internal sealed record Criterion(PreferredDirection Preferred, Margin Margin, st
 internal readonly record struct Margin(double Width, bool IsRelative)
 {
     /// <summary>The margin in the metric's unit; null if relative to a zero baseline.</summary>
-    public double? InUnit(double baseline) =>
-        !IsRelative ? Width : baseline == 0 ? null : Width * Math.Abs(baseline);
+    public double? InUnit(double baseline)
+    {
+        if (!IsRelative) return Width;
+        return baseline == 0 ? null : Width * Math.Abs(baseline);
+    }
 
     /// <summary>For instance <c>±1 %</c> or <c>±0.02 s</c>.</summary>
     public string Text(string unit) => IsRelative
@@ -195,7 +202,7 @@ internal sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
 
     public static readonly Requirement Upgrade = new("an 'upgrade'", spec => spec.Upgrade is not null);
 
-    /// <summary>An upgrade without scripts counts 0 failed ones, so that its data files have those columns.</summary>
+    /// <summary>Scripts are sent, or there is an upgrade. An upgrade without scripts reports 0 failed ones, so that its data files have those columns.</summary>
     internal static readonly Requirement ScriptsOrUpgrade = new("a share of 'scripts' under 'workload'",
         spec => Upgrade.IsMet(spec) || spec.Pipeline is { Workload: { HasRequests: true, ScriptsPerMillion: > 0 } });
 

@@ -6,7 +6,7 @@ internal readonly record struct NetworkSize(int Collection, int Consensus, int E
     public static NetworkSize From(Func<Role, int> count) => new(count(Role.Collection), count(Role.Consensus),
         count(Role.Execution), count(Role.Verification), count(Role.Access));
 
-    /// <summary>Counts a node and its Byzantine twin once.</summary>
+    /// <summary>Counts a run's nodes. A twin, the second process of a Byzantine node, does not count again.</summary>
     public static NetworkSize From(IReadOnlyList<NodeSpec> nodes) =>
         From(role => nodes.Count(node => node.Role == role && node.TwinOf is null));
 

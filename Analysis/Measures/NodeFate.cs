@@ -1,10 +1,9 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>Why a scenario singles a node out. Of two that coincide, the later one counts. Run records and result.json
-/// have the names.</summary>
+/// <summary>An event that a scenario plans for a particular node. If two coincide, the later member counts. Run records and result.json have the names.</summary>
 internal enum FateKind : byte { CutOff, Offline, Late, Restored, Joining, Leaving, Ejected }
 
-/// <summary>What became of such a node, in order of severity. Run records and result.json have the names.</summary>
+/// <summary>What became of a node after such an event, in order of severity. Run records and result.json have the names.</summary>
 internal enum FateEnding : byte
 {
     Left,
@@ -13,7 +12,7 @@ internal enum FateEnding : byte
     /// <summary>The run ended before the node's last epoch did, or before its late operator returned.</summary>
     Pending,
 
-    /// <summary>It is back and misses no block, but there has been none to process since.</summary>
+    /// <summary>The node is back and misses no block, but has had none to process since.</summary>
     Idle,
 
     Offline,
@@ -38,7 +37,7 @@ internal sealed record NodeFate(string Node, Role Role, FateKind Kind, FateEndin
     /// <summary>When a joining node became a member, or a leaving one ceased to be; otherwise null.</summary>
     public SimTime? SwitchedAt { get; init; }
 
-    /// <summary>Whether such events recur at random times. Only the node's most severe one is then kept.</summary>
+    /// <summary>Whether the event recurs at random times. Only the occurrence with the most severe ending is then kept.</summary>
     public bool IsRandom { get; init; }
 
     /// <summary>The time from its return until it caught up; null unless it did.</summary>
@@ -52,7 +51,7 @@ internal enum KeyLack : byte { MissedDkg, LostKeys, NotRecovered }
 /// <summary>How many of an epoch's consensus nodes lacked its random beacon key.</summary>
 internal sealed record KeylessNodes(int Nodes, int Participants)
 {
-    /// <summary>Each of them; empty if only their number is stored.</summary>
+    /// <summary>Each node without a key, and why it has none; empty if only their number is stored.</summary>
     public IReadOnlyList<(string Name, KeyLack Why)> Each { get; init; } = [];
 
     public double Share => Nodes / (double)Participants;

@@ -43,10 +43,10 @@ public enum NotStored
     /// <summary>Which transactions were refused or lost.</summary>
     TransactionFates,
 
-    /// <summary>Which waits over time did not finish. The curves have them as latencies.</summary>
+    /// <summary>Which waits in the latency curves had not finished. Older curves show their age as a latency.</summary>
     UnfinishedWaits,
 
-    /// <summary>A hash of the inputs that the plan of the scenario file can be compared with.</summary>
+    /// <summary>The hash of a run's inputs, which shows whether the scenario file still plans that run.</summary>
     RunInputs,
 
     /// <summary>Some indicators of health, so that the symptoms cannot be counted.</summary>
@@ -55,6 +55,7 @@ public enum NotStored
     /// <summary>The disruptions and their causes.</summary>
     Causes,
 
+    /// <summary>The latencies before, during and after disturbances.</summary>
     Periods,
 
     /// <summary>The latencies and shares of a disturbed run's worst and last two minutes.</summary>
@@ -68,7 +69,7 @@ public enum NotStored
     /// <summary>Whether wrong clocks explain the schedule's error.</summary>
     WrongClocks,
 
-    /// <summary>The first of the indicators of health, which a result lists for each set.</summary>
+    /// <summary>The stalls of collection. This and all later members are indicators of health, which a result lists for each set.</summary>
     CollectionStalls,
 
     ExecutionStalls,

@@ -24,11 +24,11 @@ internal sealed record Overload(
     /// <summary>The offered load as a multiple of the capacity.</summary>
     public double Load => Offered / Capacity;
 
-    public Blocker Obstacle => new(Cause, 0, []);
+    /// <summary>The cause in the form that stalls use, without a block or nodes.</summary>
+    public Blocker Obstacle => new(Cause, Height: 0, Nodes: []);
 }
 
-/// <summary>The seconds that a verifier's worker waits for the request tick, waits for chunk data, and verifies.
-/// </summary>
+/// <summary>The seconds that a verifier's worker spends on a chunk: waiting for the timer tick that sends its request, waiting for the chunk's data, and verifying.</summary>
 internal readonly record struct WorkerTime(double Tick, double Data, double Work)
 {
     public double Total => Tick + Data + Work;
@@ -48,9 +48,9 @@ internal readonly record struct WorkerTime(double Tick, double Data, double Work
     public WorkerTime Per(int count) => count == 0 ? this : new(Tick / count, Data / count, Work / count);
 }
 
-/// <summary>How a run with load steps went.</summary>
+/// <summary>The load and the sealing lag of a run with load steps.</summary>
 /// <param name="PeakRate">The highest rate that the run reached, in requests per second.</param>
-/// <param name="Transactions">All that clients submitted.</param>
+/// <param name="Transactions">How many transactions clients submitted.</param>
 /// <param name="Lags">The largest sealing lag in each interval of <paramref name="Seconds"/>.</param>
 /// <param name="Steps">The periods of the load steps.</param>
 internal sealed record LoadTimeline(

@@ -18,7 +18,7 @@ internal readonly record struct PerformanceBin(
 /// <summary>The transactions that were submitted, finalized and sealed in one time bin.</summary>
 internal readonly record struct TransactionBin(int Submitted, LatencySum Finalized, LatencySum Sealed);
 
-/// <summary>Some transactions, and their summed time since submission.</summary>
+/// <summary>A number of transactions, and the sum of their latencies since submission.</summary>
 internal readonly record struct LatencySum(int Count, long Microseconds)
 {
     /// <summary>The mean in seconds; null without transactions.</summary>

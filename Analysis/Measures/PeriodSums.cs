@@ -2,7 +2,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The sums over the bins of a period, and the means that follow from them.</summary>
+/// <summary>The sums over the <see cref="PerformanceBin"/>s of a period, and the mean latencies that follow from them.</summary>
 internal sealed class PeriodSums
 {
     /// <summary>The seconds over which a peak is a mean.</summary>
@@ -11,7 +11,7 @@ internal sealed class PeriodSums
     private readonly long finalityMicroseconds, sealingLagSum, submitted;
     private readonly LatencySum finalTransactions, sealedTransactions;
 
-    /// <summary>The summed whole bins from each submission to the end of the period.</summary>
+    /// <summary>For each submitted transaction, the number of whole bins left in the period, summed. If none completes, each has waited at least that long.</summary>
     private readonly long waitedBins;
     private readonly SimDuration intervalSum;
 
@@ -59,7 +59,7 @@ internal sealed class PeriodSums
 
     public static int IndexOf(SimTime at) => (int)(at.Nanoseconds / PerformanceBin.Width.Nanoseconds);
 
-    /// <summary>Every period of 30 s between two bins, or the whole if it is shorter.</summary>
+    /// <summary>Every window of 30 s in a range of bins, or the whole range if it is shorter.</summary>
     public static PeriodSums[] Sliding(IReadOnlyList<PerformanceBin> bins, int from, int until)
     {
         int width = IndexOf(SimTime.FromSeconds(PeakSeconds));
@@ -79,8 +79,7 @@ internal sealed class PeriodSums
         _ => null,
     };
 
-    /// <summary>A transaction time, which is a lower bound if transactions queue up; null if none was submitted.
-    /// </summary>
+    /// <summary>The mean time to finalize or seal a transaction. It is a lower bound if transactions queue up, and null if none was submitted.</summary>
     /// <param name="usual">The mean time of an undisturbed transaction.</param>
     public CensoredValue? TransactionTime(ChangeMeasure measure, double usual)
     {

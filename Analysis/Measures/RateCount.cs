@@ -1,7 +1,7 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>What one run adds to a rate.</summary>
-/// <param name="Censored">The part of the total that had no event yet when its observation ended.</param>
+/// <summary>One run's contribution to a rate: how many of its cases, such as restarts, had an event, such as a divergence.</summary>
+/// <param name="Censored">The cases among the total that had no event yet when their observation ended.</param>
 internal readonly record struct RateCount(int Events, int Total, int Censored)
 {
     /// <summary>The count if every censored case has the event.</summary>

@@ -10,8 +10,7 @@ internal readonly record struct TimelineEvent(SimTime At, TimelineEventKind Kind
 
 /// <summary>The compact extract of a run's trace from which reports describe and draw it: its rare events, and the
 /// progress of each stage.</summary>
-/// <remarks>Every run records it, so that a report simulates nothing again. It stays packed until it is shown.
-/// </remarks>
+/// <remarks>Every run records it, so that a report need not simulate again. It is stored as bytes (<see cref="Pack"/>), and unpacked only to be shown. The bytes hold the version, the end time, the events with their time differences, the series, the executions and the texts.</remarks>
 internal sealed class RecordedTimeline
 {
     /// <summary>The packed format's versions. Only a run with <see cref="Executions"/> needs the second.</summary>
@@ -76,7 +75,7 @@ internal sealed class RecordedTimeline
         (pause.Length.Nanoseconds / SimDuration.NanosecondsPerMillisecond << 8) | (long)pause.Role;
 
     public static Notice.PausePlanned PauseOf(TimelineEvent entry) =>
-        new((int)entry.Block, (Role)(entry.Value & 0xFF), SimDuration.FromMilliseconds(entry.Value >> 8));
+        new(Rollout: (int)entry.Block, (Role)(entry.Value & 0xFF), SimDuration.FromMilliseconds(entry.Value >> 8));
 
     /// <summary>Encodes a live change as an event's value: the setting, and the outcome in the lowest byte.</summary>
     public static long ValueOf(Notice.ConfigSet set) => ((long)set.Value.Setting << 8) | (long)set.Outcome;

@@ -6,10 +6,10 @@ namespace FlowSim.Analysis.Measures;
 /// </summary>
 internal enum Period : byte { Before, During, Recovery, After, Worst }
 
-/// <summary>Records store the numbers.</summary>
+/// <summary>The kind of a <see cref="Disturbance"/>. Records store the numbers.</summary>
 internal enum DisturbanceKind : byte { Fault, LoadStep, LiveChange, Rollout, Restart, Activation, BehindSchedule }
 
-/// <summary>Something that happens to a network during its run, and does not hold for the whole of it.</summary>
+/// <summary>An event or a temporary condition in a run, such as a fault or a rollout. A condition that holds for the whole run is none.</summary>
 /// <param name="Until">Its end, which may lie beyond the run's. For an instant change, it equals the start.</param>
 /// <param name="AffectsConsensus">Whether it can put the epoch off schedule.</param>
 internal sealed record Disturbance(DisturbanceKind Kind, SimTime From, SimTime Until, bool AffectsConsensus)
@@ -43,45 +43,43 @@ internal sealed record RunPeriods(
     /// <summary>Separates a metric's name from its period, as in <c>tx-seal-p99:during</c>.</summary>
     public const char Separator = ':';
 
+    /// <summary>The name of the metric that gives the length of <see cref="Period.Recovery"/>.</summary>
     public const string RecoveryLength = "recovery-length";
 
     /// <summary>The periods that follow each other.</summary>
     public static readonly Period[] Parts = [Period.Before, Period.During, Period.Recovery, Period.After];
 
-    /// <summary>For a run that does not settle, the values of its last two minutes, named as those of <c>after</c>.
-    /// </summary>
+    /// <summary>For a run that does not settle, the values of its last two minutes. They have the metric names of <see cref="Period.After"/>.</summary>
     public IReadOnlyList<MetricValue> LastWindow { get; init; } = [];
 
-    /// <summary>When the last period begins; null if the run has none, or no disturbance.</summary>
+    /// <summary>When <see cref="Period.After"/> begins; null if the run has no such period, or no disturbance.</summary>
     public SimTime? AfterFrom { get; init; }
 
     /// <summary>For a run that is too short, a length that is likely to suffice.</summary>
     public SimTime? NeededEnd { get; init; }
 
-    /// <summary>The seconds of the schedule's recovery that passed until the delay was first made up. Null unless the
-    /// recovery has one start.</summary>
+    /// <summary>The seconds from the start of the schedule's recovery until the delay was first made up. Null unless the recovery has a single start.</summary>
     public double? CatchUpSeconds { get; init; }
 
     /// <summary>The packed <see cref="WaitCurve"/>s; null in shard files.</summary>
     public byte[]? Curves { get; init; }
 
-    /// <summary>Equal for the sets that share their temporary disturbances; null unless the plan has set it.</summary>
+    /// <summary>A key that is equal for parameter sets with the same temporary disturbances; null unless the plan has set it.</summary>
     public string? Plan { get; init; }
 
     public bool IsDisturbed => Disturbances.Count > 0;
 
     public bool HasDuring => Disturbances.Any(disturbance => disturbance.IsTemporary);
 
-    /// <summary>For how long a temporary disturbance is active.</summary>
-    public double DuringSeconds => Outage.Total(Outage.Union(Disturbances.Select(disturbance =>
-        new Outage(disturbance.From, SimTime.Min(disturbance.Until, End)))), End).Value;
+    /// <summary>The total time in which any temporary disturbance is active.</summary>
+    public double DuringSeconds => Outage.Total(Outage.Union(Disturbances.Select(ActivePeriodOf)), End).Value;
 
     /// <summary>Whether no length of the run would give the recovery an end: the network keeps fluctuating, or has
     /// reached a steady drift.</summary>
     public bool NeverSettles => Settling is Settling.Unsteady || (Settling is Settling.Settled
         && Values.Any(value => value is { Name: RecoveryLength, Censoring: not CensoringKind.None }));
 
-    /// <summary>Whether a metric is one of those by period.</summary>
+    /// <summary>Whether a metric's name has a period, or is <see cref="RecoveryLength"/>.</summary>
     public static bool Has(string metric) => metric is RecoveryLength || metric.Contains(Separator);
 
     /// <summary>A metric by period; null if the run lacks the period, or the metric's whole-run value.</summary>
@@ -100,4 +98,7 @@ internal sealed record RunPeriods(
 
         return null;
     }
+
+    private Outage ActivePeriodOf(Disturbance disturbance) =>
+        new(disturbance.From, SimTime.Min(disturbance.Until, End));
 }

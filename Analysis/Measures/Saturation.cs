@@ -8,11 +8,13 @@ internal sealed record Saturation(SaturatedViews Fastest, SaturatedViews Slowest
     /// <summary>The times as records store them.</summary>
     public long[] Numbers => [Fastest.Planned, Fastest.Excess, Slowest.Planned, Slowest.Excess];
 
-    public static Saturation? Of(IReadOnlyList<long>? numbers) =>
-        numbers is { Count: 4 } ? new(new(numbers[0], numbers[1]), new(numbers[2], numbers[3])) : null;
+    /// <summary>Reads <see cref="Numbers"/>; null if a record has none.</summary>
+    public static Saturation? Of(IReadOnlyList<long>? numbers) => numbers is { Count: 4 }
+        ? new Saturation(Fastest: new(numbers[0], numbers[1]), Slowest: new(numbers[2], numbers[3]))
+        : null;
 
     /// <summary>The share by which the saturated views of all runs exceed the target; null without any.</summary>
-    /// <remarks>A long epoch sums lucky and unlucky periods, and so does this ratio.</remarks>
+    /// <remarks>It is a ratio of sums, because a long epoch also adds up its fast and slow periods.</remarks>
     /// <param name="isLate">Whether to take the fastest views, which decide whether epochs end late.</param>
     public static double? Pooled(IEnumerable<Measurement> runs, bool isLate)
     {

@@ -9,30 +9,29 @@ internal enum CauseTrait : byte
 {
     None = 0,
 
-    /// <summary>It often follows another cause, and so does not replace that at the end of a run.</summary>
+    /// <summary>The cause often follows another one, and so does not replace that one at the end of a run.</summary>
     Vague = 1,
 
-    /// <summary>Its nodes add up while it lasts.</summary>
+    /// <summary>More nodes become involved while the cause lasts, so the stall is not described by its commonest set of nodes.</summary>
     Accumulates = 2,
 
     /// <summary>A role has too few nodes online, whichever they are.</summary>
     LacksNodes = 4,
 
-    /// <summary>Its nodes slow the chain down as leaders, and no single one's return ends it.</summary>
+    /// <summary>Unavailable leaders slow the chain down, and no single node's return ends the stall.</summary>
     LacksLeaders = 8,
 
-    /// <summary>It keeps its block unsealed, whatever happens to later blocks.</summary>
+    /// <summary>The block concerned stays unsealed, whatever happens to later blocks.</summary>
     BlocksSeal = 16,
 
-    /// <summary>It keeps transactions from reaching any cluster's pool.</summary>
+    /// <summary>Transactions reach no cluster's pool.</summary>
     TurnsClientsAway = 32,
 
-    /// <summary>It only says where the chain waits, although all nodes that it needs are working. A short wait of this
-    /// kind is normal after any other cause, and under load.</summary>
+    /// <summary>The cause only says where the chain waits, although all nodes that it needs are working. A short wait of this kind is normal after any other cause, and under load.</summary>
     Residual = 64 | Vague,
 }
 
-/// <summary>What observers and reports know of a <see cref="StallCause"/>.</summary>
+/// <summary>The wording and traits of a <see cref="StallCause"/>.</summary>
 /// <param name="Name">The cause's name where stalls are counted, such as "a lost quorum".</param>
 /// <param name="Reason">The words after "because", such as "consensus lost its quorum"; null if no cause is known.
 /// </param>
@@ -49,7 +48,7 @@ internal static class StallCauses
     ];
 
     private static readonly CauseRow[] Table =
-        [.. Enum.GetValues<StallCause>().Select(cause => new Blocker(cause, 0, []).Row())];
+        [.. Enum.GetValues<StallCause>().Select(cause => new Blocker(cause, Height: 0, Nodes: []).Row())];
 
     public static CauseRow Row(this StallCause cause) => Table[(int)cause];
 
@@ -81,9 +80,10 @@ internal static class StallCauses
         string block = isGeneral ? "a block" : Invariant($"block {found.Height}");
         string chunk = isGeneral ? "a chunk" : Invariant($"chunk {found.Index} of {block}");
         string cluster = isGeneral ? "a cluster" : Invariant($"cluster {found.Index}");
+        string neededOfExecutors = found.IsExecuted ? "chunk data" : "a result";
         return found.Cause switch
         {
-            StallCause.NotIdentified => new("cause not identified", null, CauseTrait.Residual),
+            StallCause.NotIdentified => new("cause not identified", Reason: null, CauseTrait.Residual),
             StallCause.NotExecuted => Residual("a wait for execution", $"{block} waited for execution"),
             StallCause.UnavailableGuarantors => Residual("unavailable guarantors",
                 $"{block} waited for a collection from unavailable collection nodes"),
@@ -112,14 +112,15 @@ internal static class StallCauses
             StallCause.MissingCollection when AreAll(NodeStallState.Leaving) => new("leaving execution nodes",
                 $"{block} needed leaving execution nodes, which collection nodes no longer served"),
             StallCause.MissingCollection => new("a missing collection", $"no node could serve a collection of {block}"),
-            StallCause.TooFewExecutionNodes => new("too few execution nodes", "too few execution nodes " + (isGeneral
-                ? "were available" : $"could supply {(found.IsExecuted ? "chunk data" : "a result")} for {block}"),
+            StallCause.TooFewExecutionNodes => new("too few execution nodes",
+                "too few execution nodes "
+                    + (isGeneral ? "were available" : $"could supply {neededOfExecutors} for {block}"),
                 CauseTrait.LacksNodes),
             StallCause.NoMatchingResults => new("no two execution nodes have the same result",
                 $"no two execution nodes have the same result for {block}", CauseTrait.BlocksSeal),
             StallCause.ExecutionFork =>
                 new("an execution fork", isGeneral ? "of an execution fork" : $"of an execution fork at {block}"),
-            // These two end every consensus node that runs, so it does not matter why others are absent.
+            // These two errors make every running consensus node exit, so it does not matter why others are offline.
             StallCause.LostQuorum when HasAny(NodeStallState.LacksVerifiers) => new("too few verification nodes",
                 "too few verification nodes remained for a chunk, so consensus nodes exited", CauseTrait.LacksNodes),
             StallCause.LostQuorum when HasAny(NodeStallState.SawEarlyRecovery) => new("a recovery in the staking phase",

@@ -2,8 +2,7 @@ using System.IO;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>A whole number over time, which starts at 0. A long series is downsampled, but keeps its stalls exact.
-/// </summary>
+/// <summary>An integer over time, such as the finalized height. It starts at 0, and each change is a step. A series that outgrows its capacity is downsampled, but keeps its stalls exact.</summary>
 internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacity)
 {
     /// <summary>A longer gap between two steps is a stall.</summary>
@@ -26,10 +25,11 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
     public void Add(SimTime at, long value)
     {
         long now = Milliseconds(at);
-        Append(new Step(now, value, now - (steps.Count == 0 ? 0 : steps[^1].At) > StallMilliseconds));
+        long previousAt = steps.Count == 0 ? 0 : steps[^1].At;
+        Append(new Step(now, value, EndsStall: now - previousAt > StallMilliseconds));
         if (steps.Count <= capacity) return;
         Step[] all = [.. steps];
-        // Stalls are never merged, so each needs room for both of its ends.
+        // Both ends of a stall are kept, and may fill at most a quarter of the capacity. The new resolution lets the other steps fill at most half.
         capacity = Math.Max(capacity, 8 * all.Count(step => step.EndsStall));
         while (Resolution * capacity < 2 * now) Resolution *= 2;
         steps.Clear();
@@ -38,7 +38,7 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
 
     public long At(SimTime at) => steps.FindLast(step => step.At <= Milliseconds(at)).Value;
 
-    /// <summary>The next value after a time, interpolated if the series is downsampled.</summary>
+    /// <summary>For a series that counts up, the first value that it reaches after a time. It is interpolated if the series is downsampled.</summary>
     public long After(SimTime at)
     {
         int next = steps.FindIndex(step => step.At > Milliseconds(at));
@@ -59,7 +59,7 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
         if (Milliseconds(end) - last > StallMilliseconds) yield return new Outage(Time(last), null);
     }
 
-    /// <summary>Writes the differences between steps, with the values in zigzag encoding.</summary>
+    /// <summary>Writes the differences between steps. A time's lowest bit says whether it ends a stall, and values are in zigzag encoding.</summary>
     public void Write(BinaryWriter bytes)
     {
         bytes.Write7BitEncodedInt64(Resolution);
@@ -81,7 +81,8 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
         for (int left = bytes.Read7BitEncodedInt(); left > 0; left--)
         {
             (long time, long change) = (bytes.Read7BitEncodedInt64(), bytes.Read7BitEncodedInt64());
-            last = new Step(last.At + time / 2, last.Value + ((change >> 1) ^ -(change & 1)), time % 2 == 1);
+            long signedChange = (change >> 1) ^ -(change & 1);
+            last = new Step(last.At + time / 2, last.Value + signedChange, EndsStall: time % 2 == 1);
             steps.Add(last);
         }
     }

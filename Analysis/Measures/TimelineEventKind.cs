@@ -3,6 +3,7 @@ namespace FlowSim.Analysis.Measures;
 /// <summary>The kinds of <see cref="TimelineEvent"/>. Run records store the number, so a new kind goes last.</summary>
 internal enum TimelineEventKind : byte
 {
+    // A node's process, its lag behind the chain, and its membership.
     Started, Stopped, FellBehind, CaughtUp, NotYetMember, Member, NoLongerMember,
 
     // The notices of the same names.
@@ -10,13 +11,13 @@ internal enum TimelineEventKind : byte
     ChunkFault, ExecutionFork, RefusedToStart, IncidentNoticed, Diagnosed, Mended, CalledOff, Sporked, Skipped,
     WaveReviewed, Ending,
 
-    // Changes of the finalized chain. An epoch precedes its phase.
+    // Changes of the finalized chain. An Epoch event is recorded before its Phase event.
     Epoch, Phase, Switchover, EpochSetUp, EpochCommitted, ProtocolVersion, EmergencySeal, IncorrectSeal,
 
     // The notices of the same names.
     Draining, NotInSnapshot, OperatorReturned,
 
-    // The same, with the rollout's index as the block.
+    // The notices of the same names. The event's Block holds the rollout's index.
     ProcedureReached, ProcedureNote, PausePlanned,
 
     // A governance transaction that the version beacon contract reverts, or that nodes ignore.
@@ -25,12 +26,12 @@ internal enum TimelineEventKind : byte
     // The first seal of a leader that requires no approvals.
     UnapprovedSeal,
 
-    // The notice of the same name, with the live change's index as the block.
+    // The notice of the same name. The event's Block holds the live change's index.
     ConfigSet,
 
     // The notice of the same name.
     BeaconKeyMissing,
 
-    // A member first lacks the key of the epoch that is the value. The block is its KeyLack.
+    // A consensus node first lacks an epoch's random beacon key. The event's Value is the epoch, and its Block the KeyLack.
     Keyless,
 }

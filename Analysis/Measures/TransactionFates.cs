@@ -9,11 +9,13 @@ internal enum Fate : byte { Sealed, Refused, Lost, UnderWay }
 /// </summary>
 internal enum LossReason : byte
 {
+    // Refused: the network never accepted the transaction.
     NotAccepted,
     OldReference,
     OverLimit,
     ClientGaveUp,
 
+    // Lost: it was accepted, but no copy remains that could be sealed.
     FullTransactionPool,
     FullGuaranteePool,
     AccessNodeStopped,
@@ -37,6 +39,7 @@ internal readonly record struct Loss(LossReason Reason, long Count)
 /// <param name="During">Null if no window has enough failures, or only the share of the whole run is known.</param>
 internal readonly record struct LossWindow(double Share, Outage? During = null)
 {
+    /// <summary>Whether the window overlaps a period; true if its time is unknown.</summary>
     public bool Overlaps(Outage other) => During?.Overlaps(other) is not false;
 }
 
@@ -45,7 +48,7 @@ internal readonly record struct LossWindow(double Share, Outage? During = null)
 /// <param name="Overdue">The transactions that were still unsealed at the end, after over 30 s.</param>
 internal readonly record struct LongestWaits(double Seconds, long Overdue);
 
-/// <summary>The endless waits of one latency.</summary>
+/// <summary>For one kind of latency, how many waits never end because their transactions were refused or lost.</summary>
 /// <param name="Period">Null for the whole run.</param>
 internal readonly record struct EndlessLatency(LatencyKind Kind, Period? Period, EndlessWaits Waits);
 
@@ -66,7 +69,7 @@ internal sealed record TransactionFates(long Sealed, long UnderWay, IReadOnlyLis
     /// <summary>The latencies that have any endless wait.</summary>
     public IReadOnlyList<EndlessLatency> Endless { get; init; } = [];
 
-    /// <summary>Null if full pools lost no transaction.</summary>
+    /// <summary>The transactions that full pools dropped; null for none.</summary>
     public PoolDrops? Drops()
     {
         PoolDrops drops = new(Submitted, Count(LossReason.FullTransactionPool), Count(LossReason.FullGuaranteePool));

@@ -12,7 +12,7 @@ internal enum LatencyKind : byte
     PublicationDelay,
 }
 
-/// <summary>The finished waits of one kind, in seconds, by when they began. A point without any is NaN.</summary>
+/// <summary>One kind of latency over a run. Each point has the mean and the longest of the finished waits that began in its interval, in seconds, or NaN without any.</summary>
 /// <param name="Seconds">The time that each point covers: a power of two.</param>
 internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(double Mean, double Longest)> Points)
 {
@@ -23,7 +23,7 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
     /// not stored.</summary>
     public IReadOnlyList<double>? Unfinished { get; init; }
 
-    /// <summary>Keeps three digits of each value, which suffice for a chart.</summary>
+    /// <summary>Packs curves into bytes, each followed by its unfinished shares as a curve of their own. It keeps three digits of each value, which suffice for a chart.</summary>
     public static byte[] Pack(IEnumerable<WaitCurve> curves)
     {
         using MemoryStream bytes = new();
@@ -44,11 +44,18 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
     }
 
     /// <summary>Reads one of the packed curves; null if there is none of that kind.</summary>
-    public static WaitCurve? Of(byte[]? packed, LatencyKind kind) => Find(packed, kind) is not { } curve ? null
-        : curve with { Unfinished = Find(packed, kind | SharesFlag)?.Points.Select(point => point.Mean).ToArray() };
+    public static WaitCurve? Of(byte[]? packed, LatencyKind kind)
+    {
+        if (Find(packed, kind) is not { } curve) return null;
+        WaitCurve? shares = Find(packed, kind | SharesFlag);
+        return curve with { Unfinished = shares?.Points.Select(point => point.Mean).ToArray() };
+    }
 
-    private WaitCurve Shares() => new(Kind | SharesFlag, Seconds,
-        [.. Unfinished!.Reverse().SkipWhile(share => share == 0).Reverse().Select(share => (share, 0.0))]);
+    private WaitCurve Shares()
+    {
+        IEnumerable<double> withoutTrailingZeros = Unfinished!.Reverse().SkipWhile(share => share == 0).Reverse();
+        return new(Kind | SharesFlag, Seconds, [.. withoutTrailingZeros.Select(share => (Mean: share, Longest: 0.0))]);
+    }
 
     private static WaitCurve? Find(byte[]? packed, LatencyKind kind)
     {
@@ -65,7 +72,7 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
         return null;
     }
 
-    /// <remarks>Processors differ in the sign of a computed NaN.</remarks>
+    /// <summary>Converts to half precision. Every NaN gets the same bits, as processors differ in the sign of a computed one.</summary>
     private static Half ToHalf(double seconds) =>
         double.IsNaN(seconds) ? Half.NaN : (Half)Math.Min(seconds, (double)Half.MaxValue);
 }

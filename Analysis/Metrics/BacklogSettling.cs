@@ -2,8 +2,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Finds when the backlog of one kind of wait has cleared: when new waits first take as long as the last ones
-/// of the run, provided that those are no longer falling.</summary>
+/// <summary>Finds when the backlog of one kind of wait has cleared after a disturbance.</summary>
+/// <remarks>The waits are grouped into slices of time by when they began. The backlog has cleared at the first slice whose mean is close to that of the last quarter of the time since the disturbance, unless that final mean is raised and still falls or rises. A wait is open if it had not ended when the run did.</remarks>
 internal static class BacklogSettling
 {
     /// <summary>A mean wait has settled if it exceeds the final one by at most this factor.</summary>
@@ -25,7 +25,7 @@ internal static class BacklogSettling
     /// <summary>A backlog that holds up even the first waits for this long is taken to stay.</summary>
     private static readonly SimDuration PermanentAfter = SimDuration.FromSeconds(600);
 
-    /// <summary>Null if the backlog is still draining when the run ends.</summary>
+    /// <summary>When the backlog cleared, or that it never will; null if it is still draining when the run ends.</summary>
     /// <param name="start">When the last disturbance ended.</param>
     /// <param name="isLasting">Whether that disturbance is a change that stays.</param>
     public static SettledAt? Compute(WaitLog log, LatencyKind kind, SimTime start, bool isLasting)
@@ -37,9 +37,10 @@ internal static class BacklogSettling
         bool isCutOff = complete == 0 || slices[^1].From - slices[complete - 1].From > TransactionTimes.Horizon;
         SettledAt unsteady = new(start.TotalSeconds, IsSteady: false);
         // Lost transactions are no backlog, and a longer run would only lose more of them.
-        if ((isLasting || HasLosses(log.Before)) && slices.Any(slice => IsNearEnd(slice) && HasLosses(slice)))
-            return unsteady;
+        bool mayKeepLosing = isLasting || HasLosses(log.Before);
+        if (mayKeepLosing && slices.Any(slice => IsNearEnd(slice) && HasLosses(slice))) return unsteady;
         if (complete < MinSlices && isCutOff) return slices[^1].From - start > PermanentAfter ? unsteady : null;
+
         slices = slices[..complete];
         SimDuration quarter = (slices[^1].From - start).Times(1, 4);
         SimTime lastQuarter = slices[^1].From - quarter;
@@ -47,14 +48,15 @@ internal static class BacklogSettling
         double? earlier = Mean(slices.Where(slice => slice.From >= lastQuarter - quarter && slice.From < lastQuarter));
         double usualMean = Mean([log.Before]) ?? TypicalSeconds;
 
-        // The next block takes all that waits for finality, so that has no queue to drain.
-        if (kind is not LatencyKind.ToFinality && finalMean > RaisedFactor * usualMean)
+        // The next block takes all that waits for finality, so finality has no queue to drain.
+        bool hasQueue = kind is not LatencyKind.ToFinality;
+        if (hasQueue && finalMean > RaisedFactor * usualMean)
         {
             if (earlier - finalMean > TrendSeconds) return null;
             if (finalMean - earlier > TrendSeconds) return unsteady;
         }
 
-        if (isCutOff && kind is not LatencyKind.ToFinality) return unsteady;
+        if (hasQueue && isCutOff) return unsteady;
 
         return new SettledAt(slices.First(slice => Mean([slice]) <= SettledFactor * finalMean).From.TotalSeconds);
 

@@ -3,15 +3,14 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>When one block passed each step from its publication to its seal.</summary>
-/// <remarks>Nodes work in parallel, so the stages follow the critical path: the first execution of the sealed result,
-/// and the chunk that was the last to get its approvals.</remarks>
+/// <remarks>The block is certified and executed. A later block, the carrier, includes its result, and so assigns each chunk to verifiers, who fetch its data and approve it. Another block then seals it. Nodes work in parallel, so the stages follow the critical path: the first execution of the sealed result, and the chunk that was the last to get its approvals.</remarks>
 internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 {
     private readonly int collections = (block.Payload as Payload.Main)?.Guarantees.Count ?? 0;
     private List<Execution>? executions;
     private List<(ResultId Result, BlockId Block, SimTime Published)>? carriers;
 
-    /// <summary>For each chunk, the newest of its assignments.</summary>
+    /// <summary>For each chunk, a linked list of its assignments, newest first. Each collection is a chunk, and the system chunk follows.</summary>
     private Assignment?[]? chunks;
     private SimTime? certified;
     private int systemApprovals;
@@ -34,14 +33,17 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
     public void ExecutionBegan(SimTime at, NodeId executor)
     {
         executions ??= [];
-        if (IndexOfUnfinished(executor) is >= 0 and var crashed) executions.RemoveAt(crashed);
+        // An unfinished execution by the same node was lost in a crash.
+        int crashed = IndexOfUnfinished(executor);
+        if (crashed >= 0) executions.RemoveAt(crashed);
         executions.Add(new Execution(executor, at));
     }
 
     /// <summary>Moves the execution to the end of the list, so that finished ones are in the order of time.</summary>
     public void Executed(SimTime at, NodeId executor, ResultId result)
     {
-        if (IndexOfUnfinished(executor) is not (>= 0 and var index)) return;
+        int index = IndexOfUnfinished(executor);
+        if (index < 0) return;
         Execution done = executions![index] with { Result = result, Ended = at };
         executions.RemoveAt(index);
         executions.Add(done);
@@ -88,8 +90,7 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
         else if (systemApprovals++ < required) systemApproved = at;
     }
 
-    /// <summary>Settles the <see cref="Ends"/>, and returns when this block and all earlier ones could be sealed.
-    /// </summary>
+    /// <summary>Fills in the <see cref="Ends"/>, and returns the time from which this block and all earlier ones could be sealed.</summary>
     /// <param name="within">The finalized block with the seal.</param>
     /// <param name="rules">The sealing rules of that block's proposer.</param>
     /// <param name="earlier">When the earlier blocks could be sealed.</param>
@@ -101,7 +102,7 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
         if (CarrierOf(seal.Result.Id) is not { } carrier) return SimTime.Max(earlier, approved);
 
         Ends = new SimTime[LatencyBudget.StageCount];
-        Execution first = NthExecution(seal.Result.Id, 1);
+        Execution first = NthExecution(seal.Result.Id, rank: 1);
         SetEnd(LatencyStage.CollectionIntoBlock, Published);
         SetEnd(LatencyStage.BlockCertified, certified ?? Published);
         SetEnd(LatencyStage.WaitForExecution, first.Began);
@@ -144,6 +145,7 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
         return index;
     }
 
+    /// <summary>The n-th execution to finish with a result, counted from 1; the default if there are fewer.</summary>
     private Execution NthExecution(ResultId result, int rank)
     {
         foreach (Execution execution in executions.Items())
@@ -208,12 +210,13 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
     private readonly record struct Execution(
         NodeId Executor, SimTime Began, ResultId? Result = null, SimTime Ended = default);
 
-    /// <summary>A chunk's assignment to a verifier. Those of several forks share the verifier's work.</summary>
+    /// <summary>A chunk's assignment to a verifier by one carrier. Assignments by the carriers of several forks share the verifier's work.</summary>
     private sealed record Assignment(BlockId Within, SimTime At, ChunkWork Work, Assignment? Earlier)
     {
         public bool CountsFor(ResultId result, BlockId carrier) => Within == carrier && Work.Result == result;
     }
 
+    /// <summary>When a verifier took a chunk up, requested and received its data, withheld its approval, and approved.</summary>
     private sealed class ChunkWork(NodeId verifier, ResultId result)
     {
         public ResultId Result => result;

@@ -60,6 +60,7 @@ internal sealed class BlockShares(CheckedNodes checkedNodes, ObservedCommittee c
         if (blocks == 0 || drawn < MinViews * online.Length) return;
         double successRate = online.Sum(tally => tally.Kept) / drawn;
         double weight = online.Sum(tally => tally.Weight);
+        // Bonferroni correction: each node has one test, or two under a user's leader rule.
         double level = Alpha / online.Length / (hasUserRule ? 2 : 1);
         sheet.Put(Min, online.Min(RelativeShare));
 

@@ -16,18 +16,21 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     /// <summary>Execution stops, and resumes, within this time of the cluster that it waits for.</summary>
     private static readonly SimDuration ExecutionLag = SimDuration.FromSeconds(10);
 
+    /// <summary>Finds, in order, the waits for a spork's preparation, for roles with too few nodes online, for the nodes that causes name, and for offline leaders.</summary>
     public IEnumerable<OperatorWait> FindAll(IReadOnlyList<Disruption> disruptions, IReadOnlyList<Stall> stalls)
     {
         List<OperatorWait> waits =
         [
             .. FindPreparation(),
-            .. FindShortages(StalledStage.Finalization, Role.Consensus, node => node.Weight,
-                total => 2 * total / 3 + 1),
-            .. FindShortages(StalledStage.Execution, Role.Execution, _ => 1, _ => 1),
+            .. FindShortages(StalledStage.Finalization, Role.Consensus,
+                weightOf: node => node.Weight, needed: total => 2 * total / 3 + 1),
+            .. FindShortages(StalledStage.Execution, Role.Execution, weightOf: _ => 1, needed: _ => 1),
             // A seal needs two receipts.
-            .. FindShortages(StalledStage.Sealing, Role.Execution, _ => 1, total => ulong.Min(2, total)),
-            .. FindShortages(StalledStage.Collection, Role.Access, _ => 1, _ => 1),
+            .. FindShortages(StalledStage.Sealing, Role.Execution,
+                weightOf: _ => 1, needed: total => ulong.Min(2, total)),
+            .. FindShortages(StalledStage.Collection, Role.Access, weightOf: _ => 1, needed: _ => 1),
         ];
+        // Each group is complete before it is added, as its filter reads the list.
         OperatorWait[] named =
             [.. disruptions.Where(disruption => !IsCounted(disruption)).Select(FindWaitOfNamedNode)
                 .OfType<OperatorWait>()];
@@ -36,11 +39,13 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         waits.AddRange([.. from lost in disruptions
             where lost.Obstacle.Cause is StallCause.LostClusterQuorum
             let wait = FindWaitOfNamedNode(lost)
-            where wait is { } clusterWait && stalls.Any(stall => Spans(stall, clusterWait))
-                && !waits.Exists(other => other.Stage is StalledStage.Execution
-                    && other.During.Overlaps(clusterWait.During))
+            where wait is { } clusterWait && ExplainsExecutionStall(clusterWait)
             select wait!.Value with { Stage = StalledStage.Execution }]);
         return [.. waits, .. FindBackOffs(waits)];
+
+        bool ExplainsExecutionStall(OperatorWait clusterWait) => stalls.Any(stall => Spans(stall, clusterWait))
+            && !waits.Exists(other =>
+                other.Stage is StalledStage.Execution && other.During.Overlaps(clusterWait.During));
 
         bool IsCounted(Disruption disruption) => disruption.Obstacle.Cause.Has(CauseTrait.LacksNodes)
             && waits.Exists(wait => wait.Stage == disruption.Stage && wait.During.Overlaps(disruption.During));
@@ -72,10 +77,9 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         SimTime? since = null;
         OfflinePeriod[] periods =
             [.. offline.All.Concat(offline.ShortenedLoadings).Where(period => Counts(spec.Nodes[period.Node]))];
-        foreach ((SimTime at, bool isStop, OfflinePeriod period) in periods
-            .SelectMany(absence => ((SimTime At, bool IsStop, OfflinePeriod)[])
-                [(absence.From, true, absence), (EndOf(absence), false, absence)])
-            .OrderBy(edge => edge.At))
+        IEnumerable<(SimTime At, bool IsStop, OfflinePeriod Period)> stopsAndReturns = periods.SelectMany(absence =>
+            new[] { (absence.From, IsStop: true, absence), (EndOf(absence), IsStop: false, absence) });
+        foreach ((SimTime at, bool isStop, OfflinePeriod period) in stopsAndReturns.OrderBy(edge => edge.At))
         {
             ulong weight = weightOf(spec.Nodes[period.Node]);
             online = isStop ? online - weight : online + weight;
@@ -113,6 +117,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
                 .Select(node => node.Name)];
         OfflinePeriod[] periods = [.. offline.All.Where(period => names.Contains(spec.Nodes[period.Node].Name)
             && new Outage(period.From, period.Until).Overlaps(stall.During))];
+        // The first node to return once the cause was last seen ended the stall, or else the last one before.
         SimTime cleared = stall.SeenAt + stall.Held - StallTracker.Onset;
         OfflinePeriod[] returned = [.. periods.Where(period => EndOf(period) <= (stall.During.Until ?? end))
             .OrderBy(EndOf)];
@@ -126,7 +131,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         return WaitOf(isOfExecution ? StalledStage.Execution : stall.Stage, last, since);
     }
 
-    /// <summary>The periods in which consensus nodes waited although the others had a quorum.</summary>
+    /// <summary>The periods in which consensus nodes waited for their operators while the others kept a quorum, merged by the kind of wait. Timeouts back off then.</summary>
     private IEnumerable<OperatorWait> FindBackOffs(List<OperatorWait> blocking) =>
         from period in offline.All
         where spec.Nodes[period.Node].Role is Role.Consensus && period.Cause is not StopCause.Fault
@@ -140,7 +145,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
 
     private SimTime EndOf(OfflinePeriod period) => SimTime.Min(period.Until ?? end, end);
 
-    /// <summary>The part of a node's wait from when a stage depended on it; null if a fault held it down.</summary>
+    /// <summary>The part of a node's wait for its operator from when a stage depended on it; null if a fault kept the node offline.</summary>
     private OperatorWait? WaitOf(StalledStage stage, OfflinePeriod period, SimTime since)
     {
         (SimTime from, SimTime until) = (SimTime.Max(since, period.WaitsFrom), period.LaunchedAt ?? EndOf(period));

@@ -31,8 +31,9 @@ internal sealed class BurstRecovery(Workload workload)
         BeginBursts(at);
         if (hasBacklog || at - lastSample > LongestGap) lastBacklog = at;
         lastSample = at;
-        if (burstEnd is not { } end || at < end || at - SimTime.Max(end, lastBacklog) < QuietPeriod) return;
-        (longest, burstEnd) = (LongestWith(end), null);
+        if (burstEnd is not { } end || at < end) return;
+        bool hasRecovered = at - SimTime.Max(end, lastBacklog) >= QuietPeriod;
+        if (hasRecovered) (longest, burstEnd) = (LongestWith(end), null);
     }
 
     /// <summary>The longest recovery in seconds; null without a burst that has an end.</summary>
@@ -44,7 +45,7 @@ internal sealed class BurstRecovery(Workload workload)
         return longest;
     }
 
-    /// <summary>Steps at the base rate count only if none exceeds it, so that a control set has a value.</summary>
+    /// <summary>The periods of the load steps above the base rate. If there are none, steps at the base rate count, so that a control set without extra load has a value too.</summary>
     private static IReadOnlyList<Outage> BurstsOf(Workload load)
     {
         long baseRate = load.CallsPerThousandSeconds;

@@ -4,7 +4,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Records when an upgrade or a live change takes its steps, and the latency over the run.</summary>
+/// <summary>Records the steps of an upgrade or a live change, and the latency over the run, for a <see cref="LatencyAroundChange"/>.</summary>
+/// <remarks>A step is a node's change of image, its exit for an outdated version, a changed setting, or an activation. This meter reports no metrics.</remarks>
 internal sealed class ChangeObserver(RunSpec spec) : IMeter
 {
     public static readonly MeterKind Kind = new([], (spec, _) => new ChangeObserver(spec))
@@ -14,7 +15,7 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
         Frequent = [typeof(Notice.Finalized)],
     };
 
-    /// <summary>Without clients, the few transactions of governance would give a latency by chance.</summary>
+    /// <summary>Whether clients send transactions. If not, none is timed, as governance's few would give an arbitrary latency.</summary>
     private readonly bool hasClients = Requirement.Transactions.IsMet(spec);
 
     private readonly PerformanceRecorder performance = new(spec);
@@ -33,7 +34,7 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
         int node = entry.Node.Index;
         switch (entry.Notice)
         {
-            case Notice.Finalized:
+            case Notice.Finalized: // By far the most frequent notice, so it skips the other tests.
                 break;
             case Notice.Ending { Cause: StopCause.Plan or StopCause.Outdated } ending:
                 stoppedAt[node] ??= entry.At;
@@ -64,7 +65,8 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
             .OfType<SimTime>();
         Outage[] all = [.. steps, .. activations.Concat(parameters).Select(Instant)];
         if (all is []) return null;
-        return new ChangeSummary(run, performance.Bins, end).Summarize(all, parameters is [.., var last] ? last : null);
+        SimTime? lastParameterChange = parameters is [.., var last] ? last : null;
+        return new ChangeSummary(run, performance.Bins, end).Summarize(all, lastParameterChange);
     }
 
     private static Outage Instant(SimTime at) => new(at, at);

@@ -20,6 +20,7 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     /// <summary>The end of the last whole bin, in seconds.</summary>
     private readonly int endSecond = FloorToBin(end.TotalSeconds);
 
+    /// <summary>The seconds per point of a curve: at least two bins, and enough to stay within <see cref="MaxPoints"/>.</summary>
     private int PointSeconds => BinSeconds * Math.Max(2, (endSecond / BinSeconds + MaxPoints - 1) / MaxPoints);
 
     public LatencyAroundChange Summarize(IReadOnlyList<Outage> steps, SimTime? parametersChangedAt)
@@ -29,9 +30,9 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
         PeriodSums whole = Sums(new RunPeriod(0, endSecond));
         ChangeMeasure[] measures =
             [.. Enum.GetValues<ChangeMeasure>().Where(measure => whole.Mean(measure) is not null)];
-        PeriodSums[] sliding = phases.During is not { } during ? []
-            : PeriodSums.Sliding(bins, (int)during.From / BinSeconds,
-                (int)(phases.After?.From ?? endSecond) / BinSeconds);
+        int peakUntilBin = (int)(phases.After?.From ?? endSecond) / BinSeconds;
+        PeriodSums[] sliding =
+            phases.During is { } during ? PeriodSums.Sliding(bins, (int)during.From / BinSeconds, peakUntilBin) : [];
         List<MeasureCurve> curves = [.. Curves(measures)];
         if (parametersChangedAt is not null) curves.Add(ScheduleErrors());
         return new LatencyAroundChange(joined, phases,
@@ -55,23 +56,27 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     /// </remarks>
     private ChangePhases FindPhases(double firstStep, double lastStep)
     {
-        int start = FloorToBin(firstStep), before = Math.Max(FloorToBin(start / 2.0), start - LongestPhase);
+        int start = FloorToBin(firstStep);
+        int before = Math.Max(FloorToBin(start / 2.0), start - LongestPhase);
         int settled = Math.Min(endSecond,
             BinSeconds * (int)Math.Ceiling(FindRecovery(lastStep + SettlingSeconds) / BinSeconds));
         int after = endSecond - Math.Clamp(FloorToBin((endSecond - settled) / 2.0), ShortestAfter, LongestPhase);
         return new ChangePhases(
-            start - before >= ShortestBefore ? new RunPeriod(before, start) : null,
-            settled > start ? new RunPeriod(start, settled) : null,
-            after >= settled ? new RunPeriod(after, endSecond) : null);
+            Before: start - before >= ShortestBefore ? new RunPeriod(before, start) : null,
+            During: settled > start ? new RunPeriod(start, settled) : null,
+            After: after >= settled ? new RunPeriod(after, endSecond) : null);
     }
 
     /// <summary>The first time from a given one at which no stage stalls or catches up, or else the run's end.
     /// </summary>
-    private double FindRecovery(double from) =>
-        Outage.Union((run.Upgrade?.Layers ?? []).SelectMany(layer => layer.Outages)
-                .Where(outage => outage.From > SimTime.Zero))
-            .Where(outage => outage.From.TotalSeconds <= from)
+    private double FindRecovery(double from)
+    {
+        // A stage that is degraded from the start of the run is not recovering from the change.
+        IEnumerable<Outage> degraded = (run.Upgrade?.Layers ?? []).SelectMany(layer => layer.Outages)
+            .Where(outage => outage.From > SimTime.Zero);
+        return Outage.Union(degraded).Where(outage => outage.From.TotalSeconds <= from)
             .Select(outage => (outage.Until ?? end).TotalSeconds).Append(from).Max();
+    }
 
     private PeriodSums Sums(RunPeriod period) =>
         new(bins, (int)period.From / BinSeconds, (int)period.Until / BinSeconds);
@@ -84,6 +89,7 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
         CensoredValue? during = Mean(measure, phases.During, usual), after = Mean(measure, phases.After, usual);
         if (during is not { } mean) return new PhaseValues(measure, before, During: null, Peak: null, after);
         double peak = Math.Max(mean.Value, sliding.Max(sums => sums.Mean(measure)) ?? 0);
+        // The peak is a lower bound only if the held-up work is still incomplete at the end of the run.
         CensoringKind censoring = Mean(measure, phases.During! with { Until = endSecond }, usual)?.Censoring
             ?? mean.Censoring;
         return new PhaseValues(measure, before, during, new CensoredValue(peak, censoring), after);

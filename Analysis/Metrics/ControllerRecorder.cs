@@ -15,6 +15,8 @@ internal sealed class ControllerRecorder
     private readonly CruiseControlConfig[] configs;
     private readonly NodeSettings nodeSettings;
     private readonly bool[] isOffline;
+
+    /// <summary>Whether a user's rule replaces each node's PID controller.</summary>
     private readonly bool[] hasOwnRule;
     private readonly List<ControllerSetting> settings = [];
     private int offlineCount;
@@ -29,6 +31,7 @@ internal sealed class ControllerRecorder
         hasOwnRule = new bool[committee.Population];
         for (int node = 0; node < configs.Length; node++)
         {
+            // A rule with an activation applies only later.
             hasOwnRule[node] =
                 checkedNodes.ParametersOf(new NodeId(node)).Rules is { Controller: not null, Activation: null };
             configs[node] = checkedNodes.ParametersOf(new NodeId(node)).CruiseControl;
@@ -44,7 +47,7 @@ internal sealed class ControllerRecorder
     public void Observed(int node, ref ViewSlot slot, in ControllerObservation observation)
     {
         CruiseControlConfig config = configs[node];
-        hasOwnRule[node] = double.IsNaN(observation.ProportionalSeconds);
+        hasOwnRule[node] = double.IsNaN(observation.ProportionalSeconds); // A user's rule has no PID terms.
         slot.PTermSum += config.Kp * observation.ProportionalSeconds;
         slot.ITermSum += config.Ki * observation.IntegralSeconds;
         slot.DTermSum += config.Kd * observation.DerivativeSeconds;
@@ -75,9 +78,11 @@ internal sealed class ControllerRecorder
             config.MinViewDuration.TotalSeconds, config.MaxViewDuration.TotalSeconds,
             config.Kp, config.Ki, config.Kd, config.Enabled)
         { IsOwnRule = hasOwnRule[leader] };
-        if (last is null || setting != last with { View = setting.View }) settings.Add(setting);
+        bool hasChanged = last is null || setting != last with { View = setting.View };
+        if (hasChanged) settings.Add(setting);
     }
 
+    /// <summary>Handles a node's start, stop, or change of settings.</summary>
     public void Heard(int node, Notice notice, SimTime at)
     {
         if (notice is Notice.Started or Notice.Stopped) SetOffline(node, notice is Notice.Stopped);

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Metrics;
 /// or a full seal pool are left out of a run that halts or stalls, as answers report that instead.</remarks>
 internal sealed class CrashWatch(RunSpec spec)
 {
-    /// <summary>The cause that an exit of each node's process would have; null if it has none of its own.</summary>
+    /// <summary>The cause to which each node's next exit would be attributed. Null stands for conflicting seals or a full seal pool.</summary>
     private readonly CrashCause?[] causes = new CrashCause?[spec.Nodes.Count];
 
     private readonly SortedDictionary<(int Node, CrashCause? Cause), int> counts = [];
@@ -26,7 +26,7 @@ internal sealed class CrashWatch(RunSpec spec)
 
     public void On(int node, Notice notice)
     {
-        // Only a run with operators reports endings, but a node without a beacon key exits in any run.
+        // Only a run with an upgrade reports why a process ends, but a node without a beacon key exits in any run.
         if (notice is Notice.BeaconKeyMissing) Count(node, CrashCause.NoBeaconKey);
         if (notice is Notice.Ending { Cause: StopCause.Failure } && causes[node] is not CrashCause.NoBeaconKey)
             Count(node, causes[node]);

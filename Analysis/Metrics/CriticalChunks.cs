@@ -65,6 +65,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
             { Pipeline.Verification.DescendantApproval: false } => "withheld approvals",
             _ when upgrade.RealTime is not null => "time compression",
             _ when upgrade.Acts.Count + upgrade.Recoveries.Count > 0 => "scripted operator actions",
+            // The first image is the old one, and the second is the release.
             _ when upgrade.Images is not [{ Behaviours.Count: 0 }, { Behaviours.Count: 1 }] =>
                 "anything but one change of execution rules",
             _ when upgrade.Images[1].ForEveryBlock.ChangesSystemChunk => "a changed system chunk",
@@ -81,13 +82,14 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
     {
         if (Obstacle(spec) is not null || MeasurePlannedDowntime(end) is not { } planned) return;
         RunSpec saturated = WithSensitivity(Billion);
-        if (SaturatedRun.Count(saturated with { Upgrade = saturated.Upgrade! with { Runbook = null } }, Cancel)
-            is not var (critical, transition)) return;
+        RunSpec unrepaired = saturated with { Upgrade = saturated.Upgrade! with { Runbook = null } };
+        if (SaturatedRun.Count(unrepaired, Cancel) is not var (critical, transition)) return;
         sheet.Put(Count, critical);
         sheet.Put(Transition, transition);
         sheet.Put(PlannedDowntime, planned);
     }
 
+    /// <summary>The sealing downtime if no chunk changes. The observed run shows it, unless it had a chunk fault.</summary>
     private double? MeasurePlannedDowntime(SimTime end)
     {
         if (!probe.HasFault) return probe.Seconds(end);
@@ -95,17 +97,16 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
         return unchanged.Seconds(Simulation.Run(WithSensitivity(0), [unchanged], cancel: Cancel).EndedAt);
     }
 
-    private RunSpec WithSensitivity(long perBillion) => spec with
+    /// <summary>The run with another share of chunks that its rule changes affect.</summary>
+    private RunSpec WithSensitivity(long perBillion)
     {
-        Upgrade = spec.Upgrade! with
-        {
-            Images = [.. spec.Upgrade.Images.Select(image => image with
-            {
-                Behaviours = [.. image.Behaviours.Select(entry =>
-                    entry with { Behaviour = entry.Behaviour with { SensitivityPerBillion = perBillion } })],
-            })],
-        },
-    };
+        return spec with { Upgrade = spec.Upgrade! with { Images = [.. spec.Upgrade.Images.Select(ChangeImage)] } };
+
+        Image ChangeImage(Image image) => image with { Behaviours = [.. image.Behaviours.Select(ChangeRules)] };
+
+        ImageBehaviour ChangeRules(ImageBehaviour entry) =>
+            entry with { Behaviour = entry.Behaviour with { SensitivityPerBillion = perBillion } };
+    }
 
     private sealed class SealingProbe : IProbe
     {

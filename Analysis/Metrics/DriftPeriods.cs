@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>The time between two finalized blocks.</summary>
+/// <summary>The views from one finalized block to the next, and their duration.</summary>
 /// <param name="Target">The target time of its views, in seconds.</param>
 /// <param name="Actual">The time that they took.</param>
 /// <param name="IsFastest">Whether cruise control could not shorten them.</param>
@@ -11,14 +11,13 @@ internal readonly record struct PacedViews(ulong Views, double Target, double Ac
 
 /// <summary>Decides whether a run drifts off schedule. Changes of parameters or of lasting faults divide the run into
 /// periods, which are judged separately.</summary>
-/// <remarks>A drift stands until later views show another one, or that it is over. Only the views since the last change
-/// of parameters can show that a run is on schedule.</remarks>
+/// <remarks>A period drifts if cruise control stays at a limit, and the epoch still loses (or gains) time. The drift is the share by which those views miss their target time; positive is late. A period is slipping if it has begun to lose time at a limit, but perhaps too briefly for a drift. A drift remains the verdict until later views show another one, or that it is over. Only the views since the last change of parameters can show that a run is on schedule.</remarks>
 internal sealed class DriftPeriods
 {
     /// <summary>Views that suffice to judge the network after a lasting change.</summary>
     public const int JudgedViews = 2 * Recovery.HoldViews;
 
-    /// <summary>About the views over which one episode of timeout back-off extends.</summary>
+    /// <summary>The views in a batch: roughly as many as one episode of timeout back-off lasts.</summary>
     private const int BatchViews = Recovery.HoldViews / 2;
 
     /// <summary>Overlapping periods under the current parameters, each from a change of lasting faults until now. The
@@ -28,17 +27,23 @@ internal sealed class DriftPeriods
     /// <summary>The views since the last verdict, across changes too frequent to be judged one by one.</summary>
     private Period spanning = new();
 
-    /// <summary>The period whose drift stood at the last change of parameters; null for none.</summary>
+    /// <summary>The period that was drifting at the last change of parameters; null for none.</summary>
     private Period? earlierDrift;
 
-    /// <summary>The drift that stood when the lasting faults changed, until the views since then can be judged.
-    /// </summary>
+    /// <summary>The drift at the last change of lasting faults. It is kept until the views since then can be judged.</summary>
     private (double Drift, Saturation Saturation)? beforeFaults;
 
     private bool hasNewParameters;
 
     /// <summary>The drift; 0 if the run is on schedule, and null if its views cannot tell.</summary>
-    public double? Drift => FindDrifting()?.Drift ?? beforeFaults?.Drift ?? (IsDecided() ? 0 : null);
+    public double? Drift
+    {
+        get
+        {
+            if ((FindDrifting()?.Drift ?? beforeFaults?.Drift) is { } drift) return drift;
+            return IsDecided() ? 0 : null;
+        }
+    }
 
     public Saturation Saturation => FindDrifting()?.Saturation ?? beforeFaults?.Saturation ?? MostDrifting.Saturation;
 
@@ -73,11 +78,11 @@ internal sealed class DriftPeriods
     {
         spanning.Add(in views, isCounted);
         foreach (Period period in periods) period.Add(in views, isCounted);
-        if (periods is [_, { Passed: >= JudgedViews }, ..]) periods.RemoveAt(0);
-        if (periods is [{ Passed: >= JudgedViews }]) beforeFaults = null;
+        if (periods.Count > 1 && periods[1].Passed >= JudgedViews) periods.RemoveAt(0);
+        if (periods.Count == 1 && periods[0].Passed >= JudgedViews) beforeFaults = null;
     }
 
-    /// <summary>The period whose drift stands now; null for none.</summary>
+    /// <summary>The period whose drift is the current verdict; null for none.</summary>
     private Period? FindDrifting()
     {
         Period worst = MostDrifting;
@@ -99,9 +104,9 @@ internal sealed class DriftPeriods
 
     private sealed class Period
     {
-        private readonly Side late = new(1), early = new(-1);
+        private readonly Side late = new(sign: 1), early = new(sign: -1);
 
-        /// <summary>Whether these views have shown, at any time, that such a drift was over.</summary>
+        /// <summary>Whether these views have shown, at any time, that a drift in that direction was over.</summary>
         private bool lateDriftEnded, earlyDriftEnded;
 
         public ulong Passed { get; private set; }

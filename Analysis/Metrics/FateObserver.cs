@@ -8,6 +8,7 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Follows the nodes that a scenario singles out, for example by a restart or a late upgrade, until they have
 /// caught up. The outcome of each such event is a <see cref="NodeFate"/>.</summary>
+/// <remarks>Each event begins an <see cref="Episode"/> of its node. The node is back once it is online and waits for nothing else, and has caught up once it has worked within a few blocks of the highest finalized one. At the end of the run, each episode becomes a fate.</remarks>
 internal sealed class FateObserver : IMeter
 {
     public static readonly MetricDefinition CatchUpTime = new("catch-up-time", "s",
@@ -26,6 +27,8 @@ internal sealed class FateObserver : IMeter
     private readonly RunSpec spec;
     private readonly SingledOutNodes selection;
     private readonly Queue<(SimTime At, int Node, FateKind Kind)> planned;
+
+    /// <summary>When nodes resume without a restart, so that no notice tells of their return.</summary>
     private readonly Queue<(SimTime At, int Node)> resumptions;
     private readonly NodeWatch[] nodes;
     private TimelineRecorder timeline = null!;
@@ -89,6 +92,7 @@ internal sealed class FateObserver : IMeter
             if (fates is [.., { Ending: < FateEnding.Stuck } last] && stuck.Contains(last.Node))
                 fates[^1] = last with { Ending = FateEnding.Stuck, EndedAt = null };
             all.AddRange(fates.Where(fate => !fate.IsRandom));
+            // Of random events, keep each kind's most severe ending, and among those the slowest catch-up.
             all.AddRange(fates.Where(fate => fate.IsRandom)
                 .GroupBy(fate => fate.Kind, (_, same) => same.MaxBy(fate => (fate.Ending, fate.CatchUp))!));
             if (FindDeparture(node) is { } departure) all.Add(departure);
@@ -102,6 +106,7 @@ internal sealed class FateObserver : IMeter
         while (planned.TryPeek(out var due) && due.At <= now)
         {
             (NodeWatch watch, bool isCut) = (nodes[planned.Dequeue().Node], due.Kind is FateKind.CutOff);
+            // A cut is due when it ends, and counts only if it left a running node far behind.
             if (isCut && (!watch.IsUp || highestFinalized - watch.Height < TimelineRecorder.Far)) continue;
 
             // A node that restarts while it is cut off is back only when the cut ends.
@@ -167,9 +172,10 @@ internal sealed class FateObserver : IMeter
         // With random outages, some node is always catching up when a run ends. So an unfinished random event is listed
         // only if it has taken longer than usual.
         SimDuration usualCatchUp = all.Select(entry => entry.Fate.CatchUp).Append(LagWatch.Period).Max()!.Value;
-        return all.Where(entry => !entry.Fate.IsRandom
-            || entry.Fate.Ending is < FateEnding.Pending or > FateEnding.Behind
+        return all.Where(entry => !entry.Fate.IsRandom || !IsUnfinished(entry.Fate.Ending)
             || end - entry.Fate.BackAt > usualCatchUp);
+
+        static bool IsUnfinished(FateEnding ending) => ending is >= FateEnding.Pending and <= FateEnding.Behind;
     }
 
     /// <summary>How an episode ended; null if it had no effect, or if the node's departure is reported instead.
@@ -185,7 +191,8 @@ internal sealed class FateObserver : IMeter
         };
 
         // Without an upgrade, only the node's own check tells of a divergence.
-        if (divergence is null && watch.FoundDivergedAt is { } found) divergences = [new NodeDivergence(found, 0)];
+        if (divergence is null && watch.FoundDivergedAt is { } found)
+            divergences = [new NodeDivergence(found, Height: 0)];
         if (divergences.LastOrDefault(episode.Overlaps) is { } last)
         {
             FateEnding ending = last.RepairedAt is null ? FateEnding.Diverged : FateEnding.Repaired;
@@ -202,6 +209,7 @@ internal sealed class FateObserver : IMeter
         return fate with { Ending = isBehind ? FateEnding.Behind : FateEnding.Idle };
     }
 
+    /// <summary>The fate of a node that left or is planned to leave; null for any other. One that left outside a switchover was ejected.</summary>
     private NodeFate? FindDeparture(int node)
     {
         NodeSpec nodeSpec = spec.Nodes[node];

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Metrics;
 /// example, two crashes of a node from 10 s to 20 s and from 20 s to 30 s are one crash.</summary>
 internal static class FaultWindows
 {
-    /// <summary>Whether a fault is active when a run ends. Nothing then tells it from one without an end.</summary>
+    /// <summary>Whether a fault is still active when a run ends, which makes it indistinguishable from a permanent one.</summary>
     public static bool LastsUntil(this Window during, SimTime end) => during.From < end && end <= during.Until;
 
     /// <summary>Merges equal faults whose periods meet.</summary>
@@ -17,7 +17,7 @@ internal static class FaultWindows
            select same.Key with { During = during },
     ];
 
-    /// <inheritdoc cref="Joined(IEnumerable{NodeFault})"/>
+    /// <summary>Merges equal link faults whose periods meet, after splitting added delays into layers.</summary>
     public static LinkFault[] Joined(this IEnumerable<LinkFault> faults) =>
     [
         .. from same in InLayers([.. faults]).GroupBy(fault => fault with { During = default }, fault => fault.During)
@@ -25,8 +25,7 @@ internal static class FaultWindows
            select same.Key with { During = during },
     ];
 
-    /// <summary>Cuts each added delay at the other delays of the same links. So 400 ms and then 200 ms become 200 ms
-    /// that last, and 200 ms more that end, as if they had been written that way.</summary>
+    /// <summary>Splits each fixed added delay into layers, at the smaller delays of the same links. So 400 ms followed by 200 ms become a layer of 200 ms throughout, and another 200 ms in the first period.</summary>
     private static IEnumerable<LinkFault> InLayers(LinkFault[] faults)
     {
         foreach (LinkFault fault in faults)
@@ -37,17 +36,17 @@ internal static class FaultWindows
                 continue;
             }
 
-            SimDuration[] levels = [.. faults.OfType<LinkFault.Slow>()
-                .Where(other => (other with { During = slow.During, Extra = slow.Extra }) == slow)
-                .Select(other => other.Extra).Where(extra => extra <= slow.Extra).Distinct()
-                .OrderBy(extra => extra.Nanoseconds)];
+            IEnumerable<LinkFault.Slow> onSameLinks = faults.OfType<LinkFault.Slow>()
+                .Where(other => (other with { During = slow.During, Extra = slow.Extra }) == slow);
+            SimDuration[] levels = [.. onSameLinks.Select(other => other.Extra).Where(extra => extra <= slow.Extra)
+                .Distinct().OrderBy(extra => extra.Nanoseconds)];
             foreach ((SimDuration level, SimDuration below) in levels.Zip(levels.Prepend(SimDuration.Zero)))
                 yield return slow with { Extra = level - below };
         }
     }
 
-    /// <param name="addsUp">Whether two such faults at once do more than one, as two delays do. Their overlap is then
-    /// a disturbance of its own.</param>
+    /// <summary>Merges the periods of one fault that touch or overlap.</summary>
+    /// <param name="addsUp">Whether two such faults at once do more than one, as two delays do. Overlapping periods then stay apart, and only touching ones are merged.</param>
     private static List<Window> Join(IEnumerable<Window> periods, bool addsUp)
     {
         List<Window> joined = [];

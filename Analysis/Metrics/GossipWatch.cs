@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Records a run's first partitioned mesh, its first oversized message, and whether its gossip exceeds the
 /// uplink. It has no metrics.</summary>
-/// <param name="uplink">Bits per second; 0 for no limit.</param>
+/// <param name="uplink">0 for no limit.</param>
 internal sealed class GossipWatch(long uplink) : IMeter
 {
     public static readonly MeterKind Kind =

@@ -4,10 +4,10 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Reads the indicators of a run's health that its other measurements hold.</summary>
+/// <summary>Derives those indicators of a run's <see cref="Health"/> that follow from its other measurements.</summary>
 internal static class HealthIndicators
 {
-    /// <summary>A run's health, or what its values show if it has nothing else, as a baseline's run.</summary>
+    /// <summary>A run's stored health. A run from a baseline file has only metric values, so its health is derived from those.</summary>
     public static Health Compute(Measurement run) => run.Health ?? Count(run);
 
     /// <summary>The indicators that follow from a run's metrics, disruptions and divergence cases.</summary>
@@ -19,7 +19,7 @@ internal static class HealthIndicators
         UnverifiedSeals =
             (int)(run[PipelineMetrics.UnverifiedSeals.Name] ?? run[PipelineMetrics.EmergencySeals.Name] ?? 0),
         UnsealedShare = run[PipelineMetrics.Unsealed.Name],
-        // Some two minutes are at least as bad as the whole run.
+        // The whole run's share is a lower bound for that of its worst two minutes.
         WorstLoss = run[PipelineMetrics.Unsealed.Name] is { } share ? new LossWindow(share) : null,
         Fallback = FallbackOf(run),
         Stuck = [.. (run.Divergence?.Cases ?? []).Where(nodeCase => nodeCase.IsStuck).Select(nodeCase => nodeCase.Node)
@@ -31,13 +31,14 @@ internal static class HealthIndicators
     internal static bool StaysInFallback(Measurement run) => run.Health is { Fallback: null }
         && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0, Censoring: CensoringKind.AtLeast };
 
-    /// <summary>The time in fallback mode that a run entered. Only disruptions tell it from a run's initial mode.
-    /// </summary>
+    /// <summary>The time in epoch fallback mode; null unless the run entered it. It is read from the disruptions, as the metric also counts a run that begins in that mode.</summary>
     private static CensoredValue? FallbackOf(Measurement run)
     {
         Disruption[] periods =
             [.. (run.Disruptions ?? []).Where(disruption => disruption.Stage is StalledStage.Epochs)];
-        return periods.Length == 0 ? null : new CensoredValue(periods.Sum(disruption => disruption.Held.TotalSeconds),
-            periods.Any(disruption => disruption.During.Until is null) ? CensoringKind.AtLeast : CensoringKind.None);
+        if (periods.Length == 0) return null;
+        bool lastsToEnd = periods.Any(disruption => disruption.During.Until is null);
+        return new CensoredValue(periods.Sum(disruption => disruption.Held.TotalSeconds),
+            lastsToEnd ? CensoringKind.AtLeast : CensoringKind.None);
     }
 }

@@ -53,7 +53,7 @@ internal sealed class HealthObserver : IMeter
         if (spec.Pipeline is { Sealing: var limits }) Backlogs = new OverloadWatch(spec, limits);
     }
 
-    /// <summary>Null without a pipeline.</summary>
+    /// <summary>Watches the stages' backlogs for overloads; null without a pipeline.</summary>
     public OverloadWatch? Backlogs { get; }
 
     /// <summary>Connects the run's other meters.</summary>
@@ -62,6 +62,7 @@ internal sealed class HealthObserver : IMeter
         lags.Use(recorder);
         schedule = consensus.Schedule;
         pipeline = transactions;
+        // Time in a planned pause does not make a transaction late.
         pipeline?.Harm.Excused = pauses.Within;
     }
 
@@ -86,7 +87,7 @@ internal sealed class HealthObserver : IMeter
             case Notice.Approved approved:
                 Backlogs?.Approved(entry.Node.Index, approved.Approval, entry.At);
                 break;
-            case Notice.Published:
+            case Notice.Published: // Frequent, and of no use to the watches below.
                 break;
             default:
                 if (entry.Notice is Notice.Sporked spork) execution.Height = new Height(spork.FirstExecuted.Value - 1);
@@ -129,6 +130,7 @@ internal sealed class HealthObserver : IMeter
             {
                 End = end,
                 Stalls = kept,
+                // The longest planned one, and the longest unplanned one.
                 ShortStalls = [.. all.Except(kept).Where(IsShortStallOfExecution)
                     .OrderByDescending(stall => stall.Length).DistinctBy(stall => stall.Planned is null)],
                 Repairs = repairs,
@@ -158,7 +160,7 @@ internal sealed class HealthObserver : IMeter
         };
     }
 
-    /// <summary>The longest of the stalls that are long, or that an operator's wait blocked.</summary>
+    /// <summary>Of the stalls that are long or that an operator's wait blocked, each stage's longest. One that lasts to the end comes first.</summary>
     private static Stall[] SelectStallsToStore(Stall[] all, OperatorWait[] waits) =>
         [.. all.Where(stall => stall.Length >= EndedOutages.Shortest
                 || waits.Any(wait => wait.Effect is not WaitEffect.BacksOff && BearsOn(wait, stall)))
@@ -173,36 +175,47 @@ internal sealed class HealthObserver : IMeter
             Endless = [.. clients.Endless.Concat(periods.Endless).Where(latency => latency.Waits.Share > 0)],
         };
 
-    /// <summary>The wait for the first block is no stall.</summary>
+    /// <summary>Whether an execution stall is long enough to report. The wait for the first block is no stall.</summary>
     private static bool IsShortStallOfExecution(Stall stall) =>
         stall.Stage is StalledStage.Execution && stall.From > SimTime.Zero && stall.Length > Stall.ShortestReported;
 
     private static bool BearsOn(OperatorWait wait, Stall stall) => wait.BearsOn(stall.Stage, stall.During!.Value);
 
-    /// <summary>The waits behind stalls and disruptions, and one back-off of each kind, which may hide a stall.
-    /// </summary>
+    /// <summary>The longest waits behind stalls and disruptions, and one timeout back-off of each kind of wait, as that may be a stall in real time.</summary>
     private static IEnumerable<OperatorWait> SelectRelevant(
-        OperatorWait[] waits, Stall[] stalls, IReadOnlyList<Disruption> disruptions) =>
-        waits.Where(wait => stalls.Any(stall => BearsOn(wait, stall))
-                || disruptions.Any(disruption => disruption.Stage is not StalledStage.Epochs
-                    && wait.BearsOn(disruption.Stage, disruption.During)))
-            .GroupBy(wait => (wait.Stage, wait.Effect))
-            .SelectMany(same => same.OrderByDescending(wait => wait.Until - wait.From).Take(MaxStallsPerStage))
-            .Union(waits.Where(wait => wait.Effect is WaitEffect.BacksOff).DistinctBy(wait => wait.Kind))
-            .OrderBy(wait => wait.From);
+        OperatorWait[] waits, Stall[] stalls, IReadOnlyList<Disruption> disruptions)
+    {
+        IEnumerable<OperatorWait> longest = waits.Where(HasEffect).GroupBy(wait => (wait.Stage, wait.Effect))
+            .SelectMany(same => same.OrderByDescending(wait => wait.Until - wait.From).Take(MaxStallsPerStage));
+        IEnumerable<OperatorWait> backOffs =
+            waits.Where(wait => wait.Effect is WaitEffect.BacksOff).DistinctBy(wait => wait.Kind);
+        return longest.Union(backOffs).OrderBy(wait => wait.From);
+
+        bool HasEffect(OperatorWait wait) => stalls.Any(stall => BearsOn(wait, stall))
+            || disruptions.Any(disruption =>
+                disruption.Stage is not StalledStage.Epochs && wait.BearsOn(disruption.Stage, disruption.During));
+    }
 
     /// <summary>The longest ended stall of sealing that finalization stalls and planned pauses do not explain.
     /// </summary>
-    private SimDuration LongestOwnSealingStall(Stall[] all) => (
-        from stall in all
-        where stall is { Stage: StalledStage.Sealing, IsOpen: false }
-        let unfinalized = all.Where(other => other.Stage is StalledStage.Finalization
-            && other.Length >= EndedOutages.Shortest && other.Overlaps(stall.During))
-                .Sum(candidate => candidate.Length.Nanoseconds)
-        let hasDrainOrProcedure = spec.Upgrade is { } upgrade && (upgrade.Drain is not null || upgrade.Procedures.Any())
-        let drained = hasDrainOrProcedure ? stall.Planned?.Length ?? SimDuration.Zero : SimDuration.Zero
-        where stall.Length - new SimDuration(unfinalized) - drained >= EndedOutages.Shortest
-        select stall.Length).DefaultIfEmpty().Max();
+    private SimDuration LongestOwnSealingStall(Stall[] all)
+    {
+        bool hasDrainOrProcedure =
+            spec.Upgrade is { } upgrade && (upgrade.Drain is not null || upgrade.Procedures.Any());
+        return all.Where(stall => stall is { Stage: StalledStage.Sealing, IsOpen: false })
+            .Where(stall => UnexplainedPart(stall) >= EndedOutages.Shortest)
+            .Select(stall => stall.Length).DefaultIfEmpty().Max();
+
+        SimDuration UnexplainedPart(Stall stall)
+        {
+            long finalizationStalls = all
+                .Where(other => other.Stage is StalledStage.Finalization && other.Length >= EndedOutages.Shortest
+                    && other.Overlaps(stall.During))
+                .Sum(other => other.Length.Nanoseconds);
+            SimDuration planned = hasDrainOrProcedure ? stall.Planned?.Length ?? SimDuration.Zero : SimDuration.Zero;
+            return stall.Length - new SimDuration(finalizationStalls) - planned;
+        }
+    }
 
     private IEnumerable<Stall> ListStalls(SimTime end)
     {
@@ -224,7 +237,7 @@ internal sealed class HealthObserver : IMeter
         lags.Sample(at);
     }
 
-    /// <summary>The highest height that any node has reached in one stage.</summary>
+    /// <summary>Tracks the highest height that any node has reached in one stage, and adds the stage's stalls to a list.</summary>
     private sealed class Progress(StalledStage stage, SimDuration shortest, List<Stall> stalls)
     {
         public Height Height { get; set; }

@@ -7,9 +7,9 @@ namespace FlowSim.Analysis.Metrics;
 /// <param name="Height">The finalized height at that time.</param>
 internal readonly record struct CopyEnd(LossReason Reason, SimTime At, ulong Height);
 
-/// <summary>The copies of a transaction or guarantee, in pools and in unfinalized blocks.</summary>
+/// <summary>Tracks where copies of one transaction or guarantee exist: in nodes' pools, and in unfinalized blocks. It is lost once there are none.</summary>
 /// <param name="pools">The number of nodes that have such a pool.</param>
-/// <param name="unreceived">The end to report if no pool ever takes it.</param>
+/// <param name="unreceived">The loss to report if no pool ever takes a copy.</param>
 internal sealed class HeldCopies(int pools, CopyEnd unreceived)
 {
     private const int PoolsPerWord = 64;
@@ -20,12 +20,12 @@ internal sealed class HeldCopies(int pools, CopyEnd unreceived)
 
     public bool IsGuarantee { get; init; }
 
-    /// <summary>The proposals that have it, and may still be finalized. They survive restarts.</summary>
+    /// <summary>How many proposed blocks contain a copy, and may still be finalized. They survive restarts.</summary>
     public int Proposals { get; set; }
 
     public bool IsPooled => holders.AsSpan().ContainsAnyExcept(0UL);
 
-    /// <summary>The end of the last copy; null while there is one.</summary>
+    /// <summary>How the last copy was lost; null while a copy exists.</summary>
     public CopyEnd? End => Proposals > 0 || IsPooled ? null : lastEnd;
 
     public void Add(int pool) => holders[pool / PoolsPerWord] |= Bit(pool);
@@ -91,7 +91,7 @@ internal sealed class RolePools
     }
 }
 
-/// <summary>The copies in one chain's proposals, until the chain has passed them.</summary>
+/// <summary>Counts the copies in one chain's proposed blocks as held, until the chain has reached a given height.</summary>
 internal sealed class ProposedCopies
 {
     private readonly PriorityQueue<HeldCopies, ulong> byHeight = new();

@@ -45,16 +45,14 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     }
 
     /// <summary>The nodes that exited by themselves in a run without operators, which nothing restarts.</summary>
+    /// <remarks>In a run with an upgrade, the divergence cases tell which nodes are stuck.</remarks>
     public IEnumerable<string> Stuck(SimTime end, SimTime finalizedAt) =>
         from node in Enumerable.Range(0, spec.Upgrade is null ? spec.Nodes.Count : 0)
-        let outageLength =
-            spec.Outages is { } outages && outages.Nodes.Contains(node) ? outages.Lasting : SimDuration.Zero
         where recorder.IsMember(node) && offline.Open(node) is { } down
-            && down.From + Threshold + outageLength < finalizedAt
-            && !nodeFaults.Any(fault => fault.Nodes.Contains(node) && fault.Effect.KeepsAway
-                && fault.During.From + Threshold < end && fault.During.LastsUntil(end))
+            && down.From + Threshold + PlannedOutageOf(node) < finalizedAt && !IsKeptOfflineByFault(node, end)
         select spec.Nodes[node].Name;
 
+    /// <summary>The members whose lag is large, and persists although they could have caught up.</summary>
     public IEnumerable<LaggingNode> Behind(SimTime end)
     {
         int[] executors = [.. Enumerable.Range(0, spec.Nodes.Count)
@@ -66,18 +64,25 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
             where lag >= MinLag && recorder.IsMember(node)
                 && FindEarlierSample(end, WorksSince(node, end)) is { } before
                 && Persists(lag, before.Lags[node], end - before.At) && !HasBegunToCatchUp(node, lag, end)
-            select new LaggingNode(spec.Nodes[node].Name, lag, allLag && executors.Contains(node));
+            select new LaggingNode(spec.Nodes[node].Name, lag, IsWithRole: allLag && executors.Contains(node));
     }
 
     /// <summary>Whether a node's lag, however small, has recently grown although it could have caught up.</summary>
     public bool FallsBehind(int node, SimTime end) =>
         FindEarlierSample(end, WorksSince(node, end)) is { } before && recorder.LagOf(node) > before.Lags[node];
 
+    private SimDuration PlannedOutageOf(int node) =>
+        spec.Outages is { } outages && outages.Nodes.Contains(node) ? outages.Lasting : SimDuration.Zero;
+
+    private bool IsKeptOfflineByFault(int node, SimTime end) => nodeFaults.Any(fault => fault.Nodes.Contains(node)
+        && fault.Effect.KeepsAway && fault.During.From + Threshold < end && fault.During.LastsUntil(end));
+
     /// <summary>Whether a node gains fast at the end, as a joiner does once it has its first collections.</summary>
     private bool HasBegunToCatchUp(int node, long lag, SimTime end) =>
         samples.LastOrDefault(sample => sample.At + Interval <= end) is { } recent && recent.Lags[node] - lag >= Jitter
         && !Persists(lag, recent.Lags[node], end - recent.At);
 
+    /// <summary>Whether a gap would not close within five minutes, at the rate at which it has shrunk since an earlier time.</summary>
     public static bool Persists(double gap, double before, SimDuration ago) =>
         gap > (before - gap) * CatchUpSeconds / ago.TotalSeconds;
 
@@ -93,13 +98,13 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
         SimTime undisturbed = DisturbedUntil(node, end);
         if (offline.HasFailed(node)) return undisturbed;
         if (offline.Open(node) is not null || offline.StartedAt(node) is not { } start) return SimTime.Never;
-        const ulong SlowLoad = ulong.MaxValue / 1_000 * 999;
+        const ulong SlowLoad = ulong.MaxValue / 1_000 * 999; // The 99.9th percentile.
         bool loads = start > SimTime.Zero && spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution;
         return SimTime.Max(undisturbed, loads ? offline.LoadedAt(node, SlowLoad) : start);
     }
 
-    /// <summary>When the last fault ends that holds a node offline, or when another fault last ended for it.</summary>
-    /// <remarks>A brief fault cannot explain a large lag.</remarks>
+    /// <summary>Until when faults excuse a node's lag: the latest end of a fault that keeps it offline, or of another one that affected it and is over.</summary>
+    /// <remarks>Brief faults are ignored, as they cannot explain a large lag.</remarks>
     private SimTime DisturbedUntil(int node, SimTime end)
     {
         IEnumerable<Window> faults =

@@ -23,8 +23,9 @@ internal sealed class LateGovernance(RunSpec spec)
             seals.Add((call, at));
     }
 
-    /// <summary>The planned times of the transactions.</summary>
+    /// <summary>The planned times of the governance transactions that are due in the run's last minute or later, and were not sealed.</summary>
     public IEnumerable<SimTime> Unsealed(SimTime end) => (spec.Protocol?.Governance ?? [])
-        .Where(act => act.At + LongestSealing > end && !seals.Exists(seal => seal.Call == act.Call && seal.At > act.At))
-        .Select(act => act.At).Distinct();
+        .Where(act => act.At + LongestSealing > end && !WasSealed(act)).Select(act => act.At).Distinct();
+
+    private bool WasSealed(GovernanceAct act) => seals.Exists(seal => seal.Call == act.Call && seal.At > act.At);
 }

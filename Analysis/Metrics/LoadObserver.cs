@@ -7,6 +7,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Measures a run with load steps: its sealing lag over time, and its recovery.</summary>
+/// <remarks>The sealing lag is the finalized height minus the sealed height. The network has a backlog while that lag is above normal, or while blocks or collections are full. A burst is a period of load above the base rate.</remarks>
 internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter, IStageProbe
 {
     public static readonly MetricDefinition RecoveryTime = new("load-recovery", "s",
@@ -37,7 +38,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     /// <summary>How long before the first burst that lag is taken. An earlier stall does not raise it.</summary>
     private static readonly SimDuration LeadIn = SimDuration.FromSeconds(30);
 
-    /// <summary>For so long, collections or blocks may be full without a backlog.</summary>
+    /// <summary>How long collections or blocks may be full before that counts as a backlog.</summary>
     private static readonly SimDuration ToleratedFullTime = SimDuration.FromSeconds(5);
 
     private readonly BurstRecovery recovery = new(pipeline.Workload);
@@ -45,6 +46,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     /// <summary>The clusters of two epochs, as no more run at once.</summary>
     private readonly ClusterRoom[] clusters = new ClusterRoom[2 * pipeline.Clusters.Count];
 
+    /// <summary>The largest sealing lag in each interval of the run. The intervals double to stay within <see cref="MaxPoints"/>.</summary>
     private List<int> lagSeries = [];
     private int secondsPerPoint = 1, lag, lagBeforeBurst;
     private int? smallestLag;
@@ -70,8 +72,9 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     {
         CensoredValue? recovered = recovery.Longest(end);
         sheet.Put(RecoveryTime, recovered);
-        // The lag of a backlog can peak long after its burst.
-        if (recovered?.Censoring is not CensoringKind.None && IsLagging && lag + NormalLag >= lagSeries.Max())
+        // The lag of a backlog can peak long after its burst, so a run that ends near its maximum has only a lower bound.
+        bool hasRecovered = recovered?.Censoring is CensoringKind.None;
+        if (!hasRecovered && IsLagging && lag + NormalLag >= lagSeries.Max())
             sheet.Grows([PipelineMetrics.SealingLagMax]);
     }
 
@@ -84,7 +87,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         Outage[] steps = [.. load.Steps.Where(IsReached).Select(ClipToRun)];
         IReadOnlyList<Outage> peaks = Outage.Union(
             load.Periods().Where(step => IsReached(step) && step.CallsPerThousandSeconds == peak).Select(ClipToRun));
-        return new LoadTimeline(peak / 1e3, transactions, secondsPerPoint, lagSeries, steps)
+        return new LoadTimeline(PeakRate: peak / 1e3, transactions, secondsPerPoint, lagSeries, steps)
         {
             PeakSeconds = peaks.Select(outage => (outage.Until!.Value - outage.From).TotalSeconds)
                 .DefaultIfEmpty().Max(),
@@ -138,9 +141,15 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
         public void Add(Payload.OfCluster payload) => proposed.Add(payload);
 
+        /// <summary>Judges the collections proposed since the last sample. Without any, the last verdict holds.</summary>
         public void Sample(SimTime at)
         {
-            if (proposed.Blocks > 0) (isFull, proposed) = (proposed.Limit is not null, default);
+            if (proposed.Blocks > 0)
+            {
+                isFull = proposed.Limit is not null;
+                proposed = default;
+            }
+
             if (!isFull) RoomAt = at;
         }
     }

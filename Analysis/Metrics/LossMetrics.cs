@@ -32,6 +32,7 @@ internal sealed class LossMetrics(TransactionAccount account)
 
     private readonly long[] byReason = new long[Enum.GetValues<LossReason>().Length];
     private long sealedCount, underWay, expired;
+
     /// <summary>Whether transactions under way may still raise each count, which is then a lower bound.</summary>
     private bool mayExpire, mayDrop, mayLose;
 
@@ -48,6 +49,7 @@ internal sealed class LossMetrics(TransactionAccount account)
             .Where(loss => loss.Count > 0).OrderByDescending(loss => loss.Count),
     ]);
 
+    /// <summary>Counts a transaction whose record is closed, at the latest when the run ends.</summary>
     public void Count(TransactionRecord record, SimTime now)
     {
         LossReason? failure = account.WhyFailed(record, now);
@@ -55,9 +57,10 @@ internal sealed class LossMetrics(TransactionAccount account)
         else if (failure is { } reason) byReason[(int)reason]++;
         else CountUnderWay(record, now);
 
-        if (record.Transaction is null) return;
+        bool reachedAccessNode = record.Transaction is not null, isInFinalizedBlock = record.Block is not null;
+        if (!reachedAccessNode) return;
         Taken++;
-        if (record.Block is null) CountExpiry(record, now);
+        if (!isInFinalizedBlock) CountExpiry(record, now);
     }
 
     public void Report(MetricSheet sheet, bool endsWithBacklog)
@@ -72,6 +75,7 @@ internal sealed class LossMetrics(TransactionAccount account)
             sheet.Put(metric, new CensoredValue(value, mayGrow ? CensoringKind.AtLeast : CensoringKind.None));
     }
 
+    /// <summary>Whether the client's last call is so long ago that a healthy network would have sealed the transaction.</summary>
     private static bool IsHeldUp(TransactionRecord record, SimTime now) =>
         now - record.LastCall > TransactionTimes.Horizon;
 
@@ -87,7 +91,7 @@ internal sealed class LossMetrics(TransactionAccount account)
 
     private void CountExpiry(TransactionRecord record, SimTime now)
     {
-        if (record.Refusal is not (null or LossReason.OldReference)) return;
+        if (record.Refusal is not (null or LossReason.OldReference)) return; // Refused for another reason.
         if (record.Refusal is LossReason.OldReference || account.HasExpired(record)) expired++;
         else mayExpire |= IsHeldUp(record, now);
     }

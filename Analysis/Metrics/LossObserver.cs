@@ -35,7 +35,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
     public LossMetrics Counts { get; private set; } = null!;
 
-    /// <param name="steps">Null without load steps.</param>
+    /// <summary>Connects the transactions' records, and the load observer, which is null without load steps.</summary>
     public void Use(TransactionAccount records, LoadObserver? steps)
     {
         (account, load, Counts) = (records, steps, new LossMetrics(records));
@@ -49,6 +49,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         BeginCopies(transaction, LossReason.TransactionNotReceived, at);
     }
 
+    /// <summary>Handles a transaction that an access node failed to submit again, without telling its client.</summary>
     public void Abandoned(SimTime at, TransactionId transaction)
     {
         account.Find(transaction)?.IsCallOver = true;
@@ -84,7 +85,8 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
-                if (block.Height > finalized && guaranteePools.Has(entry.Node)) Finalized(block);
+                bool isConsensusNode = guaranteePools.Has(entry.Node);
+                if (block.Height > finalized && isConsensusNode) Finalized(block);
                 break;
             case Notice.Pledged { Guarantee: var guarantee }:
                 if (CopiesOf(guarantee) is null) Guaranteed(guarantee.Collection, entry.At);
@@ -133,6 +135,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     private HeldCopies? CopiesOf(Transaction transaction) =>
         account.Find(transaction.Id)?.Copies is { IsGuarantee: false } copies ? copies : null;
 
+    /// <summary>A guarantee's copies, found through its first transaction with a record; null until a member has sent it.</summary>
     /// <remarks>A collection may begin with the nodes' own transactions, which have no records.</remarks>
     private HeldCopies? CopiesOf(Guarantee guarantee)
     {

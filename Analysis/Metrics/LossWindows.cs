@@ -8,11 +8,10 @@ internal static class LossWindows
     /// <summary>In a network with few clients, fewer failures would be a large share by chance.</summary>
     private const int MinFailed = 10;
 
-    /// <summary>Two minutes of a nearly idle network never have ten failures, so a window grows to this many calls.
-    /// </summary>
+    /// <summary>Two minutes of a nearly idle network never have ten failures, so a window is extended until it has this many calls.</summary>
     private const int MinCalls = 30;
 
-    /// <param name="calls">The calls by their time, with the failed ones as the part.</param>
+    /// <param name="calls">For each second, all calls (<c>Whole</c>) and the failed ones (<c>Part</c>).</param>
     public static LossWindow FindWorst(TimedShares calls, SimTime end)
     {
         int seconds = SecondRange.SecondOf(end), until = 0;
@@ -30,8 +29,7 @@ internal static class LossWindows
         return seconds < SecondRange.WindowLength ? Complete(worst, calls, seconds) : worst;
     }
 
-    /// <summary>If the failures of a run under two minutes are over, it gets the share that a longer run would have.
-    /// </summary>
+    /// <summary>For a run under two minutes whose failures are over, dilutes their share as if it had lasted two minutes.</summary>
     private static LossWindow Complete(LossWindow whole, TimedShares calls, int seconds)
     {
         SecondRange recent = new(Math.Max(0, seconds - (int)TransactionTimes.Horizon.TotalSeconds), seconds);

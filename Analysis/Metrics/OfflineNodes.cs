@@ -10,13 +10,13 @@ internal sealed record OfflinePeriod(int Node, SimTime From, StopCause? Cause)
     /// <summary>When it was up again; null if the run ended first.</summary>
     public SimTime? Until { get; set; }
 
+    /// <summary>What the node waited for. It is an ordinary downtime unless notices show another kind.</summary>
     public WaitKind Kind { get; set; }
 
     /// <summary>When the operator's wait began, which is after a spork's preparation.</summary>
     public SimTime WaitsFrom { get; set; } = From;
 
-    /// <summary>When the operator launched it, if a start-up or migration followed; or when a late one returned.
-    /// </summary>
+    /// <summary>When the operator's wait ended, if that was before the node was up: a start-up or migration followed, or a late operator returned.</summary>
     public SimTime? LaunchedAt { get; set; }
 }
 
@@ -51,13 +51,14 @@ internal sealed class OfflineNodes(RunSpec spec)
     public SimTime LoadedAt(int node, ulong draw)
     {
         SimTime afterStart = nodes[node].StartedAt!.Value + Loading(draw);
-        return nodes[node].Reloads is var (from, why)
-            ? SimTime.Max(afterStart, from + spec.LongestLoad(draw, why)) : afterStart;
+        if (nodes[node].Reloads is not var (from, why)) return afterStart;
+        return SimTime.Max(afterStart, from + spec.LongestLoad(draw, why));
     }
 
     public void On(int node, Notice notice, SimTime at)
     {
         ref Status status = ref nodes[node];
+        // A node's loading is over once it executes a block, or stops.
         if (status.Loading is { } loading && notice is Notice.Stopped or Notice.Executed)
             (loading.Until, status.Loading) = (SimTime.Min(loading.Until!.Value, at), null);
         switch (notice)
@@ -135,6 +136,9 @@ internal sealed class OfflineNodes(RunSpec spec)
     private bool AwaitsLateOperator(int node) =>
         !nodes[node].HasOperatorReturned && spec.Upgrade!.Late?.Nodes.Contains(node) == true;
 
+    /// <param name="Cause">Why the node's process last ended.</param>
+    /// <param name="Reloads">When and why its ledger service last began to load the state.</param>
+    /// <param name="Loading">Its entry in <see cref="ShortenedLoadings"/>, while it loads.</param>
     private record struct Status(
         OfflinePeriod? Open, StopCause? Cause, SimTime? StartedAt, bool HasFailed, bool HasOperatorReturned,
         (SimTime From, StateReload Why)? Reloads, OfflinePeriod? Loading);

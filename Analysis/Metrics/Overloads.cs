@@ -5,6 +5,7 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Decides which growing backlogs of a run are overloads, and which only follow a stall or another backlog.
 /// </summary>
+/// <remarks>A stall, or the backlog of an earlier stage, holds work up and then releases it at once. The backlog that this explains is subtracted, and only a large remainder is an overload. The throttle is the collection nodes' reaction to a sealing lag: they shrink their collections.</remarks>
 internal static class Overloads
 {
     /// <summary>The time in which held-up work reaches the last stage.</summary>
@@ -30,13 +31,15 @@ internal static class Overloads
             .. disruptions.Where(disruption => disruption.Obstacle.Cause is StallCause.Throttle)
                 .Select(disruption => disruption.During),
         ];
-        BacklogGrowth[] large = [.. growths.Where(growth =>
-            IsLarge(growth, run,
-                StallsOf(growth.Overload.Stage).Concat(FindUpstreamBacklogs(growth.Overload, growths))))];
+        BacklogGrowth[] large = [.. growths.Where(growth => IsLarge(growth, run, AllHoldUpsOf(growth.Overload)))];
         // The throttle answers a sealing lag. It is the bottleneck only if nothing else explains that lag.
-        if (large is []) large = [.. throttled.Where(growth => PrecedesStalls(growth) && IsLarge(growth, run, []))];
+        if (large is [])
+            large = [.. throttled.Where(growth => PrecedesStalls(growth) && IsLarge(growth, run, holdUps: []))];
         return [.. large.Select(growth => growth.Overload).OrderByDescending(overload => overload.BacklogSeconds)
             .DistinctBy(overload => overload.Stage)];
+
+        IEnumerable<HoldUp> AllHoldUpsOf(Overload overload) =>
+            StallsOf(overload.Stage).Concat(FindUpstreamBacklogs(overload, growths));
 
         bool PrecedesStalls(BacklogGrowth growth) => stalls.All(stall => growth.LargeAt < stall.During.From);
 
@@ -59,12 +62,14 @@ internal static class Overloads
     /// <summary>The periods in which collection held work up. Overlapping ones count once.</summary>
     private static IEnumerable<Outage> FindCollectionStalls(IReadOnlyList<Disruption> disruptions, Stall[] measured)
     {
-        var byIndependence = disruptions.Where(disruption => disruption.Stage is StalledStage.Collection)
+        ILookup<bool, Outage> byIndependence = disruptions
+            .Where(disruption => disruption.Stage is StalledStage.Collection)
             .ToLookup(IsIndependent, disruption => disruption.During);
-        var periods = measured
+        IEnumerable<Outage> independent = byIndependence[true], fromOverload = byIndependence[false];
+        IEnumerable<Outage> periods = measured
             .Where(stall => stall.Stage is StalledStage.Collection
-                && !byIndependence[false].Any(outage => stall.Overlaps(outage)))
-            .Select(stall => stall.During!.Value).Concat(byIndependence[true]);
+                && !fromOverload.Any(outage => stall.Overlaps(outage)))
+            .Select(stall => stall.During!.Value).Concat(independent);
         // A cluster that never resumes must not hide the work that another one releases.
         return periods.GroupBy(during => during.Until is null).SelectMany(Outage.Union);
     }
@@ -73,6 +78,7 @@ internal static class Overloads
     private static bool IsIndependent(Disruption disruption) => disruption.Stage switch
     {
         StalledStage.Epochs => false,
+        // A residual cause only says where the chain waits, which is normal under load.
         StalledStage.Sealing when disruption.Obstacle.Cause.Has(CauseTrait.Residual) => false,
         _ => disruption.Obstacle.Cause
             is not (StallCause.SlowExecution or StallCause.Throttle or StallCause.ExpiredTransactions),

@@ -5,6 +5,7 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Divides a disturbed run into the periods before, during, recovery and after, and measures the latencies in
 /// each.</summary>
+/// <remarks>The recovery lasts from the end of the last disturbance until the pipeline's queues and the epoch schedule have settled. The log holds the waits in slices of time, each of which belongs to one period.</remarks>
 internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes recoveries, SimTime end)
 {
     /// <summary>The seconds that a run must last beyond its recovery.</summary>
@@ -47,6 +48,7 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         };
     }
 
+    /// <summary>For each period and kind of latency, the waits that never end because their transactions were refused or lost.</summary>
     public IEnumerable<EndlessLatency> Endless(SimTime? afterFrom) =>
         from slice in log.Slices.Prepend(log.Before)
         group slice by slice == log.Before ? Period.Before : PeriodAt(slice.From, afterFrom) into period
@@ -61,17 +63,24 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
             && disturbance.Kind is not DisturbanceKind.Activation);
         List<SettledAt?> parts =
             [.. QueueLatencies.Select(kind => BacklogSettling.Compute(log, kind, lastEnd, isLasting))];
-        if (disturbances.Where(disturbance => disturbance.AffectsConsensus)
-            .MaxBy(disturbance => disturbance.Until) is { Until: var start })
-            parts.Add(new ScheduleSettling(run.Views, start).Find(
-                recoveries.RecoveredAt(start), recoveries.UnwoundAt(start)));
+        Disturbance? lastOfConsensus =
+            disturbances.Where(disturbance => disturbance.AffectsConsensus).MaxBy(disturbance => disturbance.Until);
+        if (lastOfConsensus is { Until: var start })
+        {
+            ScheduleSettling schedule = new(run.Views, start);
+            parts.Add(schedule.Find(recoveries.RecoveredAt(start), recoveries.UnwoundAt(start)));
+        }
         else if (RepairedAt is { } repaired)
+        {
             parts.Add(new ScheduleSettling(run.Views, repaired).FindFromViews());
+        }
+
         if (parts.Contains(null)) return null;
         return new SettledAt(parts.Max(at => at!.Value.Seconds), parts.TrueForAll(at => at!.Value.IsSteady))
         { Drifts = parts.Exists(at => at!.Value.Drifts) };
     }
 
+    /// <summary>When the period after the recovery begins; null if too little of the run remains. In a network that never settles, it begins no earlier than halfway through the remaining time.</summary>
     /// <remarks>The first slice after a disturbance holds the waits that were in progress during it, so it always
     /// belongs to the recovery.</remarks>
     private SimTime? AfterFrom(SettledAt settled)
@@ -104,7 +113,7 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         }
     }
 
-    /// <summary>The time between two disturbances belongs to the recovery.</summary>
+    /// <summary>The period that a time falls in. The time between two disturbances belongs to the recovery.</summary>
     private Period PeriodAt(SimTime time, SimTime? afterFrom)
     {
         if (time < disturbances[0].From) return Period.Before;
@@ -117,7 +126,8 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     /// rollout is unfinished, as restarts are still to come.</summary>
     private CensoringKind CensoringOf(Period period, CensoredValue value)
     {
-        if (period is Period.During && lastEnd == SimTime.Never) return CensoringKind.AtLeast;
+        bool hasUnfinishedRollout = lastEnd == SimTime.Never;
+        if (period is Period.During && hasUnfinishedRollout) return CensoringKind.AtLeast;
         if (run.Halted is not { Since: var since } || period is Period.Before) return value.Censoring;
         return period is Period.During && lastEnd < since ? value.Censoring : CensoringKind.AtLeast;
     }

@@ -21,7 +21,7 @@ internal sealed record PeriodMetric(MetricDefinition Latency, LatencyKind Kind, 
 /// <see cref="RunPeriods"/> holds their values.</summary>
 internal static class PeriodMetrics
 {
-    /// <summary>Names a latency's whole-run value. Under <c>decides</c>, it asks for the verdict on that.</summary>
+    /// <summary>The suffix with which a scenario asks for a latency over the whole run, instead of by period.</summary>
     public const string WholeRun = ":run";
 
     public static readonly MetricDefinition RecoveryLength = new(RunPeriods.RecoveryLength, "s",
@@ -49,13 +49,13 @@ internal static class PeriodMetrics
         .. DefineByPeriod(LatencyKind.PublicationDelay, [PublicationDelays.P50]),
     ];
 
-    /// <summary>The shares that healthy time dilutes, as it does a quantile.</summary>
+    /// <summary>The shares that also have periods, because healthy time dilutes them as it does a quantile.</summary>
     public static readonly IReadOnlyList<MetricDefinition> Shares =
         [ArrivalObserver.LongWaits, PipelineMetrics.Unsealed, PipelineMetrics.Refused, LossMetrics.Lost];
 
     /// <summary>The periods in which a bound must hold if it names none. The <see cref="Shares"/> have only these.
     /// </summary>
-    /// <remarks>The order matters: the first is reported in a tie, as when the second only copies its value.</remarks>
+    /// <remarks>The order matters: the first is reported in a tie, as when the worst period only copies the value after.</remarks>
     public static readonly Period[] OfBounds = [Period.After, Period.Worst];
 
     private static readonly Dictionary<(string Plain, Period Period), MetricDefinition> ByPeriod = Quantiles
@@ -79,7 +79,7 @@ internal static class PeriodMetrics
     public static IEnumerable<MetricDefinition> Latencies =>
         Quantiles.Where(metric => metric.Period is Period.After).Select(metric => metric.Latency);
 
-    /// <summary>Null unless the name has a period.</summary>
+    /// <summary>The quantile by period with a name; null for any other metric.</summary>
     public static PeriodMetric? Find(string metric) => ByName.GetValueOrDefault(metric);
 
     /// <summary>The waits of which a metric is a quantile, in any period; null for other metrics.</summary>

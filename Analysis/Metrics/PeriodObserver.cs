@@ -6,6 +6,7 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Records a run's disturbances and latencies, and finally divides it into the periods before, during and
 /// after them.</summary>
+/// <remarks>Faults, load steps and live changes are known in advance, whereas rollouts and activations are found as they happen. Other meters write their latencies to this one's <see cref="WaitLog"/>. At the end, call <see cref="Conclude"/> before the meters report, and <see cref="Periods"/> afterwards.</remarks>
 internal sealed class PeriodObserver : IMeter
 {
     public static readonly MeterKind Kind = new([], (spec, warmupViews) => new PeriodObserver(spec, warmupViews))
@@ -41,7 +42,7 @@ internal sealed class PeriodObserver : IMeter
         firstCounted = arrivals.FirstView + warmupViews;
     }
 
-    /// <summary>The endless waits of each period, once <see cref="Periods"/> has divided the run.</summary>
+    /// <summary>Each period's waits of refused and lost transactions, once <see cref="Periods"/> has divided the run.</summary>
     public IEnumerable<EndlessLatency> Endless { get; private set; } = [];
 
     /// <summary>What holds up the rollouts, once <see cref="Conclude"/> has been called.</summary>
@@ -55,7 +56,7 @@ internal sealed class PeriodObserver : IMeter
             recoveries.Watch(disturbance.Until);
         consensus.FinalityTimes.Log = log;
         consensus.PublicationDelays.Log = log;
-        // Without clients, the few transactions of governance would give a latency by chance.
+        // Without clients, no transaction is timed, as governance's few would give an arbitrary latency.
         if (!Requirement.Transactions.IsMet(spec)) return;
         pipeline?.Use(log);
         transactions = pipeline?.Harm;
@@ -105,8 +106,9 @@ internal sealed class PeriodObserver : IMeter
     /// <summary>The periods, once the other meters have reported.</summary>
     public RunPeriods Periods(Measurement run, SimTime end)
     {
-        RunPeriods periods =
-            recoveries.Disturbances is [] ? new RunPeriods([], end, Settling.Settled, []) : Divide(run, end);
+        RunPeriods periods = recoveries.Disturbances is []
+            ? new RunPeriods(Disturbances: [], end, Settling.Settled, Values: [])
+            : Divide(run, end);
         return periods with
         {
             Curves = WaitCurve.Pack(log.Curves),
@@ -141,6 +143,7 @@ internal sealed class PeriodObserver : IMeter
         Cut(at, isOfConsensus);
     }
 
+    /// <summary>Marks a time at which a disturbance begins or ends: the log starts a new slice, and the schedule's recovery may be timed from it.</summary>
     private void Cut(SimTime at, bool isOfConsensus)
     {
         log.Cut(at);

@@ -4,19 +4,19 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>The disturbances whose times a run's inputs give.</summary>
+/// <summary>Lists the disturbances whose times are known before a run: faults, load steps, live changes, and a start off schedule.</summary>
 /// <remarks>Byzantine nodes and random outages last for the whole run, so they are no disturbances.</remarks>
 internal static class PlannedDisturbances
 {
-    public static Disturbance[] FindAll(RunSpec spec) =>
-    [
-        .. Faults(spec).Concat(LoadSteps(spec)).Concat(LiveChanges(spec))
+    public static Disturbance[] FindAll(RunSpec spec)
+    {
+        // What begins with the run counts only if it ends within it.
+        Disturbance[] timed = [.. Faults(spec).Concat(LoadSteps(spec)).Concat(LiveChanges(spec))
             .Where(disturbance => disturbance.From > SimTime.Zero
-                || (disturbance.IsTemporary && disturbance.Until < spec.Stop.Time)),
-        .. Recovery.StartsOffSchedule(spec)
-            ? [new Disturbance(DisturbanceKind.BehindSchedule, SimTime.Zero, SimTime.Zero, AffectsConsensus: true)]
-            : (Disturbance[])[],
-    ];
+                || (disturbance.IsTemporary && disturbance.Until < spec.Stop.Time))];
+        if (!Recovery.StartsOffSchedule(spec)) return timed;
+        return [.. timed, new(DisturbanceKind.BehindSchedule, SimTime.Zero, SimTime.Zero, AffectsConsensus: true)];
+    }
 
     /// <summary>What a disturbed run needs in order to have a period; null if it only has to be long enough.</summary>
     public static Requirement? NeedOf(Period? period) => period switch
@@ -47,6 +47,7 @@ internal static class PlannedDisturbances
     {
         if (spec.Upgrade is not { } upgrade) return false;
         if (upgrade.MaySpork || upgrade.Releases.Count + upgrade.Recoveries.Count > 0) return true;
+        // Restarts without a mean uptime happen once. The others recur at random, and are no disturbance.
         return upgrade.Acts.Any(act => HasParticipant(spec, act.Nodes))
             || (upgrade.Operators.Restarts is { MeanUptime: null, Nodes: { } once } && HasParticipant(spec, once));
     }

@@ -6,8 +6,7 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Records when an upgrade pauses the network as planned, and how long that may take: at an HCU's height, in a
 /// spork, and where a user's procedure declares it.</summary>
-/// <remarks>A pause's budget allows for the 90th percentile of each delay, as operators do, but not for an absent
-/// operator.</remarks>
+/// <remarks>A pause's budget is the time that it may take. It allows for the 90th percentile of each delay, as operators do, but not for an absent operator. In a drain, execution nodes wait at the HCU's height while the verification nodes upgrade.</remarks>
 internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
 {
     private readonly List<Pause> pauses = [];
@@ -32,10 +31,11 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
                 Stopped(node, drain.Boundary, at);
                 break;
             case Notice.PausePlanned declared:
-                pauses.Insert(0, new Pause(at, null, declared.Role, declared.Length) { IsDeclared = true });
+                // It goes first, so that it takes precedence when a stall falls within several pauses.
+                pauses.Insert(0, new Pause(at, Boundary: null, declared.Role, declared.Length) { IsDeclared = true });
                 break;
             case Notice.Sporked when spec.Upgrade!.Strategy.Spork is { } spork && spork.At == at:
-                pauses.Add(new Pause(at, null, Role.Execution, spork.Preparation));
+                pauses.Add(new Pause(at, Boundary: null, Role.Execution, spork.Preparation));
                 break;
         }
     }
@@ -49,13 +49,20 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
         select (PauseBudget?)budget).FirstOrDefault();
 
     /// <summary>How much of a period was a planned pause.</summary>
-    public SimDuration Within(SimTime from, SimTime until) => Outage
-        .Union(pauses.Select(pause => new Outage(pause.At, pause.At + BudgetOf(pause).Length)))
-        .Aggregate(SimDuration.Zero, (sum, pause) => sum + SimDuration.Max(SimDuration.Zero,
-            SimTime.Min(until, pause.Until!.Value) - SimTime.Max(from, pause.From)));
+    public SimDuration Within(SimTime from, SimTime until)
+    {
+        SimDuration paused = SimDuration.Zero;
+        IEnumerable<Outage> periods = pauses.Select(pause => new Outage(pause.At, pause.At + BudgetOf(pause).Length));
+        foreach (Outage period in Outage.Union(periods))
+        {
+            SimDuration overlap = SimTime.Min(until, period.Until!.Value) - SimTime.Max(from, period.From);
+            paused += SimDuration.Max(SimDuration.Zero, overlap);
+        }
 
-    /// <summary>Only a role's first stop at a height is planned. A node that returns with its old image stops again.
-    /// </summary>
+        return paused;
+    }
+
+    /// <summary>Records a pause at an HCU's height. Only a role's first stop there is planned, as a node that returns with its old image stops again.</summary>
     private void Stopped(int node, Height boundary, SimTime at)
     {
         Role role = spec.Nodes[node].Role;
@@ -68,7 +75,7 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
     private PauseBudget BudgetOf(Pause pause)
     {
         const ulong Percentile90 = OperatorDelays.NineInTen;
-        if (pause.IsDeclared) return new PauseBudget(WaitKind.Downtime, SimDuration.Zero, pause.Lead);
+        if (pause.IsDeclared) return new PauseBudget(WaitKind.Downtime, Wait: SimDuration.Zero, Rest: pause.Lead);
         OperatorSpec operators = spec.Upgrade!.Operators;
         OfflinePeriod[] stops = [.. offline.All.Where(period => period.From >= pause.At
             && period.Cause is StopCause.Outdated
@@ -96,7 +103,7 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
         /// <summary>The first stage that pauses.</summary>
         public StalledStage Stage => (Boundary, Role) switch
         {
-            (null, _) when !IsDeclared => StalledStage.Finalization,
+            (null, _) when !IsDeclared => StalledStage.Finalization, // A spork.
             (_, Role.Consensus) => StalledStage.Finalization,
             (_, Role.Collection) => StalledStage.Collection,
             (_, Role.Execution) => StalledStage.Execution,

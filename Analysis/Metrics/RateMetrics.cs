@@ -2,14 +2,14 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>The divergence rate of some kinds of case, such as restores.</summary>
-/// <param name="Noun">What one case is counted as.</param>
+/// <summary>A divergence rate: the share of some kinds of case, such as restores, in which the node diverged.</summary>
+/// <param name="Noun">The word for one case, as in "per restore".</param>
 /// <param name="Column">The part of the headings in all-runs.csv that names the cases.</param>
-/// <param name="Group">The image and state of the cases; null for all.</param>
+/// <param name="Group">Restricts the cases by whether the image and the state were old or new; null for all.</param>
 internal sealed record RatePerCase(
     string Noun, string Column, CaseKind[] Kinds, Role Role = Role.Execution, CaseGroup? Group = null)
 {
-    /// <summary>The rate's heading in tables.</summary>
+    /// <summary>The rate's heading in tables, such as "per restore among access nodes (new image, old state)".</summary>
     public string Heading => HeadingOf(Noun, Role, Group);
 
     /// <summary>What follows the noun in that heading.</summary>
@@ -18,11 +18,10 @@ internal sealed record RatePerCase(
     /// <summary>The heading of its cases in all-runs.csv.</summary>
     public string Cases => Slug($"{RateMetrics.NameOf(Role)} {Column} {Group?.Label}");
 
-    /// <summary>Whether it counts only the exposed starts among its cases.</summary>
+    /// <summary>Whether only exposed starts count: those after which the node used the wrong rules.</summary>
     public bool CountsOnlyExposed { get; init; }
 
-    /// <summary>Whether it pools harmless cases that recur with risky ones, so that a longer window lowers it.
-    /// </summary>
+    /// <summary>Whether the rate mixes risky cases with harmless ones that keep recurring, so that a longer observation window lowers it.</summary>
     public bool DependsOnWindow => !CountsOnlyExposed && Group is null && Kinds.Any(kind => kind.Traits().Recurs);
 
     public MetricDefinition Metric { get; init; } = WindowMetrics.Share(
@@ -34,8 +33,11 @@ internal sealed record RatePerCase(
     public bool Counts(DivergenceCase nodeCase) =>
         nodeCase.Role == Role && Kinds.Contains(nodeCase.Kind) && (Group is null || nodeCase.Group == Group);
 
-    private static string HeadingOf(string noun, Role role, CaseGroup? group) =>
-        $"per {noun}{(role is Role.Execution ? "" : $" among {RateMetrics.NameOf(role)} nodes")}{Among(group)}";
+    private static string HeadingOf(string noun, Role role, CaseGroup? group)
+    {
+        string roleSuffix = role is Role.Execution ? "" : $" among {RateMetrics.NameOf(role)} nodes";
+        return $"per {noun}{roleSuffix}{Among(group)}";
+    }
 
     private static string Among(CaseGroup? group) => group is { } caseGroup ? $" ({caseGroup.Label})" : "";
 
@@ -77,9 +79,13 @@ internal static class RateMetrics
     ];
 
     private static readonly CaseGroup[] Groups =
-        [new(true, true), new(true, false), new(false, true), new(false, false), new(true, null), new(false, null)];
+    [
+        new(IsImageNew: true, IsStateOld: true), new(IsImageNew: true, IsStateOld: false),
+        new(IsImageNew: false, IsStateOld: true), new(IsImageNew: false, IsStateOld: false),
+        new(IsImageNew: true, IsStateOld: null), new(IsImageNew: false, IsStateOld: null),
+    ];
 
-    /// <summary>Those rates for each role, and each kind of rejoin also by image and state.</summary>
+    /// <summary>The rates of <see cref="PerCase"/> for each role, execution first, and each kind of rejoin also by image and state.</summary>
     public static readonly IReadOnlyList<RatePerCase> OfCases =
     [
         .. from role in Enum.GetValues<Role>().OrderBy(role => role != Role.Execution)
@@ -130,7 +136,7 @@ internal static class RateMetrics
     public static string NameOf(Enum value) =>
         System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
-    private static IEnumerable<CaseGroup?> ListGroups(RatePerCase rate) => Groups
-        .Where(_ => rate.Kinds is [var only] && only.Traits().IsRejoin)
-        .Select(group => (CaseGroup?)group).Prepend(null);
+    /// <summary>Null, for all cases together. A rate of a single kind of rejoin also has each group.</summary>
+    private static IEnumerable<CaseGroup?> ListGroups(RatePerCase rate) =>
+        rate.Kinds is [var only] && only.Traits().IsRejoin ? [null, .. Groups] : [null];
 }

@@ -24,7 +24,9 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
     /// <summary>The times at which an operators' diagnosis found the network down.</summary>
     private readonly List<SimTime> diagnosesAt = [];
 
+    /// <summary>When operators took a step of the runbook, including a spork as the last resort.</summary>
     private readonly List<SimTime> stepsAt = [];
+
     private readonly HashSet<int> repaired = [];
     private bool isSporked;
     private bool isCalledOff;
@@ -52,6 +54,7 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
             case Notice.CalledOff or Notice.Draining { Step: DrainStep.Unannounced or DrainStep.Cancelled }:
                 isCalledOff = true;
                 break;
+            // An upgrade that is moved to another height is on again.
             case Notice.Draining { Step: DrainStep.Moved }:
                 isCalledOff = false;
                 break;

@@ -4,6 +4,7 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Times the schedule's recovery after each disturbance of consensus, and reports the longest.</summary>
+/// <remarks>Which disturbances occur is known only at the end. So a <see cref="Recovery"/> is timed from every moment at which one may end, together with the <see cref="Windup"/> of the controllers' integrators.</remarks>
 internal sealed class RecoveryTimes(ObservedCommittee committee)
 {
     private readonly Recovery afterLastFault = new(committee);
@@ -14,14 +15,16 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
     /// <summary>The run's disturbances, once it has ended.</summary>
     public IReadOnlyList<Disturbance> Disturbances { get; set; } = [];
 
-    /// <inheritdoc cref="RunPeriods.CatchUpSeconds"/>
+    /// <summary>The seconds until the delay was first made up; null unless the recovery has a single start.</summary>
     public double? CatchUpSeconds => HasOneStart(Disturbances) ? afterLastFault.CatchUpSeconds : null;
 
-    /// <summary>Whether the recovery counts from the last fault that ends, or else from a start off schedule.</summary>
-    public static bool HasOneStart(IEnumerable<Disturbance> all) =>
-        all.Where(disturbance => disturbance.AffectsConsensus).Select(disturbance => disturbance.Kind)
-            .Distinct().ToArray()
-            is [] or [DisturbanceKind.Fault] or [DisturbanceKind.BehindSchedule];
+    /// <summary>Whether consensus is disturbed only by faults, or only by a start off schedule. There is then one recovery, from the end of the last fault or from the start.</summary>
+    public static bool HasOneStart(IEnumerable<Disturbance> all)
+    {
+        DisturbanceKind[] kinds = [.. all.Where(disturbance => disturbance.AffectsConsensus)
+            .Select(disturbance => disturbance.Kind).Distinct()];
+        return kinds is [] or [DisturbanceKind.Fault] or [DisturbanceKind.BehindSchedule];
+    }
 
     /// <summary>Begins to time a recovery, as a disturbance may end at this time.</summary>
     public void Watch(SimTime start)
@@ -33,10 +36,10 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
     /// <summary>When the schedule had recovered after a watched time, in seconds; null if it never did.</summary>
     public double? RecoveredAt(SimTime start) => byStart[start].Schedule.RecoveredAt;
 
-    /// <inheritdoc cref="Windup.OverAt"/>
+    /// <summary>When the nodes' controllers agreed again after a watched time, in seconds; null if they do not yet.</summary>
     public double? UnwoundAt(SimTime start) => byStart[start].Windup.OverAt;
 
-    /// <inheritdoc cref="Recovery.Take"/>
+    /// <summary>Adds a completed view to every running recovery; views arrive in ascending order.</summary>
     public void Take(in ViewSlot slot)
     {
         afterLastFault.Take(in slot);
@@ -63,6 +66,7 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
         if (!committee.MayCruise || last >= end) return;
         Disturbance worst = all.MaxBy(disturbance => RecoverySeconds(disturbance, all, end))!;
         bool isRecovered = RecoveredAt(last) is not null;
+        // Of the three metrics that this reports, only the overshoot is not replaced below.
         byStart[worst.Until].Schedule.Report(sheet, end);
         // A run that ends on schedule, but too soon to confirm that, has not failed to recover.
         if (isRecovered || byStart[last].Schedule.OffScheduleUntil(end) >= end.TotalSeconds)

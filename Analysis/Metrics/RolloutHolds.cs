@@ -13,10 +13,11 @@ namespace FlowSim.Analysis.Metrics;
 internal sealed class RolloutHolds(
     RunSpec spec, IReadOnlyList<RolloutState> rollouts, DivergenceObserver? divergence, Predicate<int> isStopped)
 {
+    /// <summary>The nodes that are stuck permanently. There are none while a repair may still bring them back.</summary>
     private HashSet<string> StuckNames => field ??=
         divergence is null || rollouts.Any(state => state.IsRepairDue) ? [] : FindStuck(divergence);
 
-    /// <summary>Whether a rollout is over, because it waits for a node that is stuck for good.</summary>
+    /// <summary>Whether a rollout will take no further step, because it waits for a permanently stuck node.</summary>
     public bool HasEnded(int rollout) => rollout < rollouts.Count && WaitsFor(rollouts[rollout], IsStuck);
 
     /// <summary>Whether a rollout stopped a node whose image then refused to start.</summary>
@@ -29,8 +30,9 @@ internal sealed class RolloutHolds(
         from entry in rollouts.Index()
         let state = entry.Item
         where state.Restarted.Count > 0 && !state.IsRepairDue
-        let isOver = state.Next is [] ? state.NotBack.Any(NeverReturns) : HasEnded(entry.Index)
-        where isOver || (state.Next is not [] && WaitsFor(state, node => IsStuck(node) || fallsBehind(node)))
+        let hasStepsLeft = state.Next is not []
+        let isOver = hasStepsLeft ? HasEnded(entry.Index) : state.NotBack.Any(NeverReturns)
+        where isOver || (hasStepsLeft && WaitsFor(state, node => IsStuck(node) || fallsBehind(node)))
         let image = spec.Upgrade!.Images[spec.Upgrade.Rollouts[entry.Index].Image]
         select new HeldRollout(image.Name, state.Restarted.Count, state.Planned, isOver);
 
@@ -41,6 +43,7 @@ internal sealed class RolloutHolds(
     {
         if (rollout.Follows is { } previous) return WaitsFor(rollouts[previous], isLost);
         if (rollout.Awaited.Any(isLost)) return true;
+        // Every remaining step would exceed the rollout's limit on the weight that may be offline.
         return rollout.Next.Count > 0 && rollout.Next.All(step => WeightOf(step.Offline.Where(isLost)) > step.Room);
     }
 
@@ -50,8 +53,7 @@ internal sealed class RolloutHolds(
     private UInt128 WeightOf(IEnumerable<int> nodes) =>
         nodes.Aggregate(UInt128.Zero, (sum, node) => sum + spec.Nodes[node].Weight);
 
-    /// <remarks>A diverged node is never marked as stuck, but it holds a rollout up as well if it keeps exiting.
-    /// </remarks>
+    /// <summary>The nodes that are stuck on their image, and the diverged ones that keep exiting, which their cases never mark as stuck.</summary>
     private HashSet<string> FindStuck(DivergenceObserver observer)
     {
         int exitsUntilStuck = spec.Upgrade!.Operators.RestartsAfterFailure ? 2 : 1;

@@ -2,12 +2,12 @@ using System.Threading;
 using FlowSim.Analysis.Causes;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
-using FlowSim.Oracles;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Measures a run by every metric of the catalogue.</summary>
+/// <remarks>It creates the meters whose requirements the run meets, connects those that need each other, and passes each trace event to the ones that subscribe to it. After the run, <see cref="Measure"/> collects their results.</remarks>
 public sealed class RunObserver : IProbe, IHasStageProbes
 {
     private readonly RunKey key;
@@ -54,7 +54,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
 
     internal ulong HighestView => consensus.HighestView;
 
-    /// <inheritdoc cref="CheckedNodes.ToleratesFaults"/>
+    /// <summary>Whether the run's faulty nodes stay within what the protocol tolerates.</summary>
     internal bool ToleratesFaults => consensus.ToleratesFaults;
 
     /// <summary>Ends the additional simulations that <see cref="Measure"/> may need.</summary>
@@ -89,7 +89,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         ArrivalObserver arrivals = meters.OfType<ArrivalObserver>().Single();
         Halt? halted = gossip.Explain(consensus.Halted(end));
         IReadOnlyList<MetricValue> values = sheet.Measured(
-            MetricCatalogue.All, halted is not null, consensus.IsGivenUp);
+            MetricCatalogue.All, isHalted: halted is not null, consensus.IsGivenUp);
         Measurement run = new(key, values, consensus.Finality, consensus.Views)
         {
             Halted = halted,

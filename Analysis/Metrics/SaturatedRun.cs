@@ -7,6 +7,7 @@ namespace FlowSim.Analysis.Metrics;
 /// chunk. A chunk is critical if so many verifiers report a fault that it can never get its approvals.</summary>
 /// <remarks>Only the transition is examined: the blocks that are finalized but unsealed at some time while an execution
 /// or verification node switches images. It is a range of indices into the chain.</remarks>
+/// <param name="stop">Cancels the simulation, once the counts are known.</param>
 internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
 {
     /// <summary>ASSUMPTION: the chunks of this many seconds are added to the transition, for a backlog that the run did
@@ -24,7 +25,9 @@ internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
         .Where(node => node.Item.Role is Role.Execution or Role.Verification)
         .ToDictionary(node => node.Index, _ => (0, 0));
 
+    /// <summary>The range of the transition in the chain; empty until a node has upgraded.</summary>
     private (int From, int Until) transition = (int.MaxValue, 0);
+
     private int sealedBlocks;
     private SimTime finalizedAt;
     private bool hasFork;
@@ -47,7 +50,8 @@ internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
 
         // A node that keeps the old image extends the transition to the last block that the study observes.
         int? until = run.outdated.Count == 0 ? run.transition.Until : (int?)spec.Stop.Awaited?.Last.Value;
-        return run.counts ?? (until is { } last ? run.CountChunks(last, hasRunEnded: true) : null);
+        if (run.counts is not null || until is not { } last) return run.counts;
+        return run.CountChunks(last, hasRunEnded: true);
     }
 
     public void On(in TraceEvent entry)
@@ -83,6 +87,7 @@ internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
         }
     }
 
+    /// <summary>Counts the critical chunks and all chunks of the transition; null while any of them is undecided, or after an execution fork.</summary>
     private (int Critical, int Transition)? CountChunks(int until, bool hasRunEnded)
     {
         if (hasFork || until > chain.Count || until < transition.From) return null;

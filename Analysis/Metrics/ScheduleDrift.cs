@@ -11,6 +11,7 @@ namespace FlowSim.Analysis.Metrics;
 /// this measures the views in which the controller is saturated, and so can do no more. If those at the lower limit
 /// still take longer than the target, a long epoch ends late too. The upper limit is symmetric.</para>
 /// <para>Views during a temporary fault or a restart are left out, unless they are the normal state.</para>
+/// <para>The time between two finalized blocks is a <see cref="Step"/>. Steps are queued until it is known whether they were disturbed, and then added to two <see cref="DriftPeriods"/>, which give the verdict. The static members read the metrics back from finished runs.</para>
 /// </remarks>
 internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, TemporaryDisturbances disturbances)
 {
@@ -53,6 +54,8 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
 
     private ViewSlot previous;
     private ControlAction action = new() { IsDisabled = true };
+
+    /// <summary>How many more blocks still count as disturbed after the last disturbed step.</summary>
     private int settlingBlocksLeft;
     private double seconds;
     private double disturbedSeconds;
@@ -66,8 +69,9 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     /// <summary>When the parameters of consensus nodes changed.</summary>
     public IReadOnlyList<SimTime> ParameterTimes => parameters.Times;
 
-    private DriftPeriods JudgedPeriods =>
-        disturbances.Fill(disturbedSeconds, seconds) && !IsSingleDelay ? all : undisturbed;
+    private DriftPeriods JudgedPeriods => IsDisturbanceNormal && !IsSingleDelay ? all : undisturbed;
+
+    private bool IsDisturbanceNormal => disturbances.Fill(disturbedSeconds, seconds);
 
     /// <summary>Whether a single disturbance explains why all views together are late.</summary>
     private bool IsSingleDelay => all.Drift > 0 && !endsFarOff && disturbances.IsSingle
@@ -116,12 +120,13 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         while (pending.TryPeek(out Step step) && disturbances.AreKnownUntil(step.Until, at)) Add(pending.Dequeue());
         int direction = SaturationDirection(in slot);
         action = new ControlAction(at, direction, IsDisabled: slot.Observations == 0,
-            IsLikeWindup: direction < 0 && allowsTarget && Windup.IsIn(in slot), disturbances.HasRestartBefore(at));
+            IsLikeWindup: direction < 0 && allowsTarget && Windup.IsIn(in slot),
+            FollowsRestart: disturbances.HasRestartBefore(at));
         previous = slot;
     }
 
     /// <summary>Ends the run, after its last view was taken.</summary>
-    /// <param name="gap">Its error against true time.</param>
+    /// <param name="gap">How far the run ends off schedule in true time; null if no such error persists.</param>
     public void End(SimTime at, ScheduleGap? gap)
     {
         while (pending.TryDequeue(out Step step)) Add(step);
@@ -190,8 +195,8 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
 
         // A disabled controller observes nothing, and corrects in neither direction.
         (bool isDisabled, int direction) = (step.Action.IsDisabled, DirectionOf(step.Action));
-        PacedViews paced =
-            new(step.Views, step.Target, length, isDisabled || direction > 0, isDisabled || direction < 0);
+        PacedViews paced = new(step.Views, step.Target, length,
+            IsFastest: isDisabled || direction > 0, IsSlowest: isDisabled || direction < 0);
         all.Add(in paced, isCounted: true);
         undisturbed.Add(in paced, isCounted: settlingBlocksLeft == 0);
     }
@@ -208,7 +213,8 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     }
 
     /// <summary>What the controllers did when a finalized block was published.</summary>
-    /// <param name="Direction">See <see cref="SaturationDirection"/>.</param>
+    /// <param name="Direction">1 if they could not shorten views further, -1 if they could not lengthen them, otherwise 0.</param>
+    /// <param name="IsLikeWindup">Whether they could not lengthen views, and their integrators looked wound up.</param>
     private readonly record struct ControlAction(
         SimTime At, int Direction, bool IsDisabled, bool IsLikeWindup, bool FollowsRestart);
 

@@ -2,17 +2,16 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>When a quantity has settled after a disturbance, in seconds.</summary>
+/// <summary>When a latency or the schedule's error has settled after a disturbance, in seconds.</summary>
 /// <param name="IsSteady">False if it keeps fluctuating or growing, so that no moment marks the end.</param>
 internal readonly record struct SettledAt(double Seconds, bool IsSteady = true)
 {
-    /// <summary>Whether it never gets back to where it was, but moves away at a constant rate.</summary>
+    /// <summary>Whether the quantity never returns to its earlier level, but moves away at a constant rate.</summary>
     public bool Drifts { get; init; }
 }
 
 /// <summary>Finds when cruise control has settled after the last disturbance of consensus.</summary>
-/// <remarks>The controller first makes up the error, and then its overshoot. Each ends with a change of sign. A leg is
-/// the views from one such change to the next, or to the end of the run.</remarks>
+/// <remarks>The error is how far the epoch is behind schedule. The controller first makes up the error, and then its overshoot. Each ends with a change of sign, a crossing. A leg is the views from one crossing to the next, or to the end of the run. The schedule settles in one of three ways: it stays within the band of <see cref="Recovery.BandSeconds"/>, it drifts steadily, or it has caught up but keeps fluctuating.</remarks>
 internal sealed class ScheduleSettling
 {
     /// <summary>A network that is off schedule in a larger share of its views has not settled.</summary>
@@ -28,6 +27,8 @@ internal sealed class ScheduleSettling
     public const double LostShare = 0.02;
 
     private readonly double start;
+
+    /// <summary>The views since the disturbance ended.</summary>
     private readonly ViewRow[] views;
     private readonly bool isControlled, losesViews;
 
@@ -44,15 +45,16 @@ internal sealed class ScheduleSettling
         ViewRow[] all = [.. series.Rows.Where(row => double.IsFinite(row.PublishedSeconds + row.ErrorSeconds))];
         views = [.. all.Where(row => row.PublishedSeconds >= this.start)];
         isControlled = double.IsFinite(series.Rows.LastOrDefault(row => row.Finalized).ErrorSeconds);
-        losesViews = views is [_, ..] && LosesViews(series, views[views.Length / 4].View);
+        // The first quarter of the views may still be lost to the disturbance.
+        losesViews = views is [_, ..] && LosesViews(series, from: views[views.Length / 4].View);
         ulong first = views.FirstOrDefault().View;
         initialError = all.Where(row => row.View + Recovery.HoldViews >= first && row.View <= first + FirstViews)
             .Select(AbsoluteError).DefaultIfEmpty().Max();
         crossings = [.. Enumerable.Range(0, views.Length).Skip(1)
-            .Where(i => views[i].ScheduleErrorSeconds < 0 != views[i - 1].ScheduleErrorSeconds < 0)];
+            .Where(i => (views[i].ScheduleErrorSeconds < 0) != (views[i - 1].ScheduleErrorSeconds < 0))];
     }
 
-    /// <summary>Null if the controller is still catching up when the run ends.</summary>
+    /// <summary>When the schedule settled; null if the controller is still catching up when the run ends.</summary>
     /// <param name="recoveredAt">When the schedule recovered; null if it never did.</param>
     /// <param name="unwoundAt">When the controllers agreed again; null if they never did.</param>
     public SettledAt? Find(double? recoveredAt, double? unwoundAt)
@@ -133,11 +135,11 @@ internal sealed class ScheduleSettling
     private static bool Drifts(ViewRow[] leg) =>
         IsLong(leg) && AbsoluteError(leg[^1]) > Recovery.BandSeconds && Growth(leg) > Trend;
 
-    /// <summary>An overshoot grows too, but it turns, and it stays below the error that caused it.</summary>
+    /// <summary>Whether a leg's error is too large or too long for an overshoot, which turns around, and stays below the error that caused it.</summary>
     private bool OutlastsOvershoot(ViewRow[] leg) =>
         AbsoluteError(leg[^1]) > initialError || leg[^1].View - leg[0].View >= 2 * DriftPeriods.JudgedViews;
 
-    /// <summary>A drift is steady once the integrator has forgotten the views before it.</summary>
+    /// <summary>When a drift became steady: once the integrator has forgotten the views before it.</summary>
     private SettledAt DriftFrom(ViewRow[] leg)
     {
         double from = leg.First(row => row.View >= leg[0].View + Recovery.HoldViews).PublishedSeconds;
@@ -146,6 +148,7 @@ internal sealed class ScheduleSettling
         return isLate ? new(CaughtUpAt(leg)!.Value, IsSteady: false) : new(from) { Drifts = true };
     }
 
+    /// <summary>When the controller had made up the initial error and its overshoot, or stopped gaining on it; null if it is still at work.</summary>
     private double? CaughtUpAt(ViewRow[] lastLeg)
     {
         if (initialError <= Recovery.BandSeconds) return start;
