@@ -9,9 +9,10 @@ namespace FlowSim.Scenarios;
 /// <summary>Reads the baselines of every release as today's. They have today's tables, but name no release.</summary>
 internal static class BaselineMigration
 {
-    /// <summary>Its digests also covered no-op messages, so they cannot be compared with current ones.</summary>
+    /// <summary>The first format. Its digests also covered no-op messages, so they cannot be compared with current ones.</summary>
     public const string First = "flowsim baseline 1";
 
+    /// <summary>The format up to release 0.12.0.</summary>
     public const string UpTo0120 = "flowsim baseline 2";
 
     /// <param name="format">The file's first line.</param>
@@ -19,7 +20,7 @@ internal static class BaselineMigration
     {
         if (format is not (First or UpTo0120)) return stored;
         IEnumerable<BaselineRun> runs =
-            from set in stored.Runs.GroupBy(run => run.Key with { Seed = 0 })
+            from set in stored.Runs.GroupBy(run => run.Key with { Seed = 0 }) // All seeds of a set.
             let release = InferRelease([.. set], stored.Metrics)
             let plan = set.First().Plan.Select(StoredPlanText.Current).ToArray()
             from run in set
@@ -27,17 +28,16 @@ internal static class BaselineMigration
         return stored with { Runs = [.. runs] };
     }
 
-    /// <summary>What stands for a halt in a baseline of a release before 0.7.0: only a halt of finalization censors the
-    /// counts of timeouts and restarts, and only an open stall censors the sealing downtime.</summary>
+    /// <summary>Whether a run halted, in a baseline from before 0.7.0, which does not say; null if unknown. A halt shows as censoring: of the counts of timeouts and restarts if finalization halted, and of the sealing downtime if a stall never ended.</summary>
     public static bool? InferHalt(BaselineRun run)
     {
-        CensoredValue[] telling = [.. ((string[])[ViewTimes.LocalTimeouts.Name, DivergenceMetrics.Restarts.Name,
-            DivergenceMetrics.SealingLost.Name]).Where(run.Figures.ContainsKey).Select(name => run.Figures[name])];
+        string[] metrics =
+            [ViewTimes.LocalTimeouts.Name, DivergenceMetrics.Restarts.Name, DivergenceMetrics.SealingLost.Name];
+        CensoredValue[] telling = [.. metrics.Where(run.Figures.ContainsKey).Select(name => run.Figures[name])];
         return telling is [] ? null : telling.Any(value => value.Censoring != CensoringKind.None);
     }
 
-    /// <summary>The last release that can have accepted a set, among those that redefined a metric.</summary>
-    /// <param name="known">The metrics that the release had.</param>
+    /// <summary>The latest release that can have written a set's runs, told by what they store. Only releases that redefined a metric are told apart.</summary>
     private static Version InferRelease(BaselineRun[] set, IReadOnlyList<string> known)
     {
         if (set.Any(run => run.EndsHalted is not null))

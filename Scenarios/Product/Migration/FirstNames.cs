@@ -55,6 +55,7 @@ internal static class FirstNames
     public static string? MetricNow(string old)
     {
         if (Metrics.TryGetValue(old, out string? now)) return now;
+        // The metric of a class, such as rj2-exposed.
         int dash = old.LastIndexOf('-');
         return dash > 0 && ClassNow(old[..dash]) is { } className ? className + old[dash..] : null;
     }

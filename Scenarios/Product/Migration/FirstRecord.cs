@@ -33,13 +33,16 @@ internal static class FirstRecord
         if (run.Views.Rows.Any(row => row.PublishedSeconds + row.FinalitySeconds > since.TotalSeconds + gap / 2))
             return run;
 
-        return run with { Halted = new Halt(since, null), Values = [.. run.Values.Select(Censor)] };
+        return run with { Halted = new Halt(since, Timeout: null), Values = [.. run.Values.Select(Censor)] };
 
-        static MetricValue Censor(MetricValue value) =>
-            MetricCatalogue.All.FirstOrDefault(metric => metric.Name == value.Name) is { } metric
-            && (metric.CensoringPolicy != CensoringPolicy.UpToTheEnd || metric == FinalizedChain.LongestGap)
-                ? value with { Censoring = metric.Criterion.OrWorse }
-                : value;
+        // A halt censors each metric, except those that hold up to the end of a run. The gap itself is still open.
+        static MetricValue Censor(MetricValue value)
+        {
+            if (MetricCatalogue.All.FirstOrDefault(known => known.Name == value.Name) is not { } metric) return value;
+            bool coversWholeRun = metric.CensoringPolicy == CensoringPolicy.UpToTheEnd;
+            if (coversWholeRun && metric != FinalizedChain.LongestGap) return value;
+            return value with { Censoring = metric.Criterion.OrWorse };
+        }
     }
 
     /// <summary>
@@ -49,11 +52,20 @@ internal static class FirstRecord
     private static JsonArray MigrateStart(JsonNode? start)
     {
         JsonNode?[] row = [.. start!.AsArray().Select(cell => cell?.DeepClone())];
-        JsonNode?[] firstDetection = row[14] is null ? [] : ["", row[15], row[14]];
-        JsonNode?[] ownDetection = row[16] is null || (double?)row[16] == (double?)row[14] ? []
-            : ["", (int)Detector.Checker, row[16]];
-        return new JsonArray([Name(row[1]), Name(row[3]), row[0], row[2], .. row[4..8], null, null, null, .. row[8..14],
-            row[17], new JsonArray(), new JsonArray([.. firstDetection, .. ownDetection])]);
+        (JsonNode? startClass, JsonNode? node, JsonNode? role, JsonNode? image) = (row[0], row[1], row[2], row[3]);
+        JsonNode?[] startTimeToIsNew = row[4..8], exposureToHeirs = row[8..14];
+        (JsonNode? detectedAt, JsonNode? detector, JsonNode? selfDetectedAt) = (row[14], row[15], row[16]);
+        JsonNode? repairedAt = row[17];
+
+        // A detection is the node's name, which was not stored, the detector and the time.
+        JsonNode?[] firstDetection = detectedAt is null ? [] : ["", detector, detectedAt];
+        bool hasOwnDetection = selfDetectedAt is not null && (double?)selfDetectedAt != (double?)detectedAt;
+        JsonNode?[] ownDetection = hasOwnDetection ? ["", (int)Detector.Checker, selfDetectedAt] : [];
+        // Not stored either: when and why the process ended, since when it worked, and its incorrect blocks.
+        JsonNode?[] endAndWorksSince = [null, null, null];
+        JsonArray incorrectBlocks = [];
+        return new JsonArray([Name(node), Name(image), startClass, role, .. startTimeToIsNew, .. endAndWorksSince,
+            .. exposureToHeirs, repairedAt, incorrectBlocks, new JsonArray([.. firstDetection, .. ownDetection])]);
     }
 
     private static JsonNode Name(JsonNode? number) => $"{number}";

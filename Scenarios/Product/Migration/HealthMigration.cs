@@ -28,8 +28,7 @@ internal static class HealthMigration
         };
     }
 
-    /// <summary>The indicators that apply to a run as it was stored, but that <see cref="Migrate"/> cannot derive.
-    /// </summary>
+    /// <summary>The health indicators that apply to a stored run, but that <see cref="Migrate"/> cannot derive.</summary>
     public static IEnumerable<NotStored> FindGaps(Measurement run)
     {
         Health health = HealthIndicators.Compute(run);
@@ -48,6 +47,7 @@ internal static class HealthMigration
         }
 
         if (run.Health is not null) yield break;
+        // The remaining gaps are those of releases before 0.6.0, which stored no health.
         yield return NotStored.Symptoms;
         bool hasPipeline = run[PipelineMetrics.ChunkFaults.Name] is not null;
         if (hasPipeline && run[CollectionWatch.Longest.Name] is null) yield return NotStored.CollectionStalls;
@@ -83,10 +83,11 @@ internal static class HealthMigration
     /// <summary>The two minutes with the largest share of lost transactions. The stored ones omit late transactions,
     /// and releases before 0.12.0 stored none. The whole run's share is a lower bound, so it is used if it is a
     /// symptom.</summary>
-    private static LossWindow? FindWorstLoss(Health health) =>
-        health.UnsealedShare is > LossSymptom.LargestShare and var share && !LossSymptom.IsIn(health.WorstLoss)
-            ? new LossWindow(share)
-            : health.WorstLoss;
+    private static LossWindow? FindWorstLoss(Health health)
+    {
+        if (health.UnsealedShare is not { } share || LossSymptom.IsIn(health.WorstLoss)) return health.WorstLoss;
+        return share > LossSymptom.LargestShare ? new LossWindow(share) : health.WorstLoss;
+    }
 
     /// <summary>Whether some transactions were late or lost that the stored worst two minutes do not include.</summary>
     private static bool MayHideBriefLoss(Health health) => !LossSymptom.IsIn(FindWorstLoss(health))
@@ -105,6 +106,7 @@ internal static class HealthMigration
         if (count == 0) return [];
 
         double mean = (run[RecoveryMetrics.OutageTime.Name] ?? 0) / count;
+        // Take the sealing stalls closest to the runbook's mean outage, or else the longest.
         return MergedStalls.Merge(run).Where(stall => stall is { Stage: StalledStage.Sealing, From: not null })
             .OrderBy(stall => outages > 0 ? Math.Abs(stall.Length.TotalSeconds - mean) : -stall.Length.TotalSeconds)
             .Take(count).Select(stall => stall.During!.Value);
@@ -162,7 +164,7 @@ internal static class HealthMigration
             yield return CreateStall(StalledStage.Finalization, gap.Value, isOpen: true);
 
         static Stall CreateStall(StalledStage stage, double seconds, bool isOpen) =>
-            new(stage, null, DurationOf(seconds), isOpen);
+            new(stage, From: null, DurationOf(seconds), isOpen);
     }
 
     /// <summary>
@@ -170,11 +172,14 @@ internal static class HealthMigration
     /// record has only the longest finalization gap. Sealing stalls whenever finalization does, so a sealing stall
     /// counts only if it exceeds the finalization outage by the minimum outage length.
     /// </summary>
-    private static (double, double) FindStallsBefore040(Measurement run)
+    private static (double Finalization, double Sealing) FindStallsBefore040(Measurement run)
     {
         if (run.Upgrade is null)
-            return (run.Find(FinalizedChain.LongestGap.Name) is { Censoring: CensoringKind.None } gap ? gap.Value : 0,
-                0);
+        {
+            CensoredValue? gap = run.Find(FinalizedChain.LongestGap.Name);
+            return (Finalization: gap is { Censoring: CensoringKind.None } ended ? ended.Value : 0, Sealing: 0);
+        }
+
         (double finalization, double sealing) = (Longest("finality"), Longest("sealing"));
         double minute = EndedOutages.Shortest.TotalSeconds;
         double finalizationOutage = finalization < minute ? 0 : finalization;

@@ -9,9 +9,10 @@ internal static class PlanMigration
     /// <summary>A plan's JSON in today's format; null for an unknown format.</summary>
     public static string? Migrate(string format, string json)
     {
-        if (format is not "flowsim-plan/1") return format is StoredPlan.Format ? json : null;
+        if (format is StoredPlan.Format) return json;
+        if (format is not "flowsim-plan/1") return null;
 
-        // It is the last release with this format. StoredReading knows the others by their builds.
+        // Format 1 names no release, so assume the last one that wrote it. StoredReading recognizes the earlier ones by their build hashes.
         JsonNode plan = JsonNode.Parse(json)!;
         plan["release"] = "0.12.0";
         return plan.ToJsonString();

@@ -38,7 +38,8 @@ internal static class ProfileMigration
             _ => assumption,
         };
 
-        ModelVariant WithGossip(ModelVariant variant, string name) => new(new YamlScalar(variant.Name.At, name, false),
-            variant.Model.Put(Yaml.At(variant.Model.At, "gossip"), path), [], []);
+        ModelVariant WithGossip(ModelVariant variant, string name) => new(
+            new YamlScalar(variant.Name.At, name, IsQuoted: false),
+            variant.Model.Put(Yaml.At(variant.Model.At, "gossip"), path), Faults: [], Liars: []);
     }
 }

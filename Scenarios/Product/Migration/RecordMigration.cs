@@ -66,6 +66,7 @@ internal static class RecordMigration
     private static JsonNode MigrateRows(JsonNode run, string format)
     {
         if (format is Format3) MigrateToFormat4(run);
+        // Today's row of periods ends with one more list.
         (run["periods"] as JsonArray)?.Add((JsonNode)new JsonArray());
         if (run["health"] is not JsonObject health || health["worstLoss"] is not JsonArray loss) return run;
 
@@ -80,25 +81,27 @@ internal static class RecordMigration
     private static void MigrateToFormat4(JsonNode run)
     {
         PadDisruptions(run["disruptions"]);
-        // The load's last number was only for releases before 0.11.0.
-        if (run["health"]?["load"] is JsonArray load) load.RemoveAt(6);
+        // The load's seventh number was only for releases before 0.11.0.
+        const int ObsoleteCell = 6;
+        if (run["health"]?["load"] is JsonArray load) load.RemoveAt(ObsoleteCell);
         if (run["periods"] is not JsonArray periods) return;
 
-        // Remove a flag that ordered columns. Then add the seconds to catch up, which were written only if there were
-        // any.
-        periods.RemoveAt(6);
-        if (periods.Count == 7) periods.Add((JsonNode?)null);
+        // The seventh cell here is a flag that ordered columns. The last one, the seconds to catch up, was optional.
+        const int CellsWithoutCatchUp = 7;
+        periods.RemoveAt(ObsoleteCell);
+        if (periods.Count == CellsWithoutCatchUp) periods.Add((JsonNode?)null);
     }
 
     /// <summary>Pads rows of disruptions to today's 15 cells. Before 0.11.0 they had 12, without the faults and the
     /// nested disruptions of execution. Later ones lack only the final flag.</summary>
     private static void PadDisruptions(JsonNode? disruptions)
     {
+        const int OldestCellCount = 12, NestedDisruptionsCell = 13;
         foreach (JsonArray row in disruptions?.AsArray().Select(json => json!.AsArray()) ?? [])
         {
             JsonNode?[] added = [nameof(FaultKinds.None), null, false];
-            foreach (JsonNode? cell in added[(row.Count - 12)..]) row.Add(cell);
-            PadDisruptions(row[13]);
+            foreach (JsonNode? cell in added[(row.Count - OldestCellCount)..]) row.Add(cell);
+            PadDisruptions(row[NestedDisruptionsCell]);
         }
     }
 

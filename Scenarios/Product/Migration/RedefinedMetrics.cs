@@ -21,17 +21,15 @@ internal static class RedefinedMetrics
     /// <summary>Whether a metric was redefined, for this run, since the release of <paramref name="before"/>.</summary>
     public static bool Has(string metric, BaselineRun before, BaselineRun now)
     {
-        // IsBefore(13) means before release 0.13.0, which made the latest of these changes.
-        if (!IsBefore(13)) return false;
+        if (!IsBeforeRelease(minor: 13)) return false;
         if (WasUnobservedZero(metric, before, now) || WasFalselyOffSchedule(metric, before, now)) return true;
         if (WasBiased(metric, before, now)) return true;
-
         if (IsAmong([TransactionHarm.Slow]) || WasLossCountedDifferently(metric, before, now)) return true;
 
         // Clients polled at a fixed phase.
-        if (IsBefore(5) && IsAmong([.. PipelineMetrics.NotifiedExecuted, .. PipelineMetrics.NotifiedSealed]))
-            return true;
-        if (IsBefore(6) && IsAmong([Recovery.Overshoot, .. StageLoads.All])) return true;
+        if (IsBeforeRelease(minor: 5)
+            && IsAmong([.. PipelineMetrics.NotifiedExecuted, .. PipelineMetrics.NotifiedSealed])) return true;
+        if (IsBeforeRelease(minor: 6) && IsAmong([Recovery.Overshoot, .. StageLoads.All])) return true;
 
         if (now.Planned is { Spec: var spec })
         {
@@ -40,24 +38,27 @@ internal static class RedefinedMetrics
                 && IsAmong([.. MetricsAddedAfter070(spec), .. ScriptObserver.Kind.Metrics])) return true;
 
             // The recovery counted only from the last fault.
-            if (IsBefore(9) && Recovery.Has(metric) && (PlannedDisturbances.MayChangeConsensus(spec)
+            if (IsBeforeRelease(minor: 9) && Recovery.Has(metric) && (PlannedDisturbances.MayChangeConsensus(spec)
                 || !RecoveryTimes.HasOneStart(PlannedDisturbances.FindAll(spec)))) return true;
-            // Without clients, unsealed governance transactions were a symptom.
+
+            // Without clients, unsealed governance transactions were one more symptom.
             if (IsAmong([HealthObserver.Symptoms]) && !Requirement.Transactions.IsMet(spec)
                 && ValueOf(before, PipelineMetrics.Unsealed.Name) > 0
                 && ValueOf(before, metric) - ValueOf(now, metric) is 1) return true;
         }
 
         // Crash loops and overloads were no symptoms, and stages that were not simulated counted as stalled.
-        if (IsBefore(7) && IsAmong([HealthObserver.Symptoms])) return true;
-        return IsBefore(7) && now.Planned is { Spec.Pipeline: null } && IsAmong(DowntimesAfterConsensus);
+        if (!IsBeforeRelease(minor: 7)) return false;
+        return IsAmong([HealthObserver.Symptoms])
+            || (now.Planned is { Spec.Pipeline: null } && IsAmong(DowntimesAfterConsensus));
 
-        bool IsBefore(int minor) => before.Release < new Version(0, minor, 0);
-
-        static double ValueOf(BaselineRun run, string name) => run.Figures.GetValueOrDefault(name).Value;
+        bool IsBeforeRelease(int minor) => before.Release < new Version(0, minor, 0);
 
         bool IsAmong(MetricDefinition[] metrics) => metrics.Any(candidate => candidate.Name == metric);
     }
+
+    /// <summary>A run's value of a metric; 0 if it has none.</summary>
+    private static double ValueOf(BaselineRun run, string metric) => run.Figures.GetValueOrDefault(metric).Value;
 
     /// <summary>Before 0.13.0, a compressed run had exact values of what compression biases, and unsealed transactions
     /// were one of its symptoms.</summary>
@@ -66,10 +67,11 @@ internal static class RedefinedMetrics
         if (now.Planned is not { Scenario.Compression: { } compression } planned) return false;
         BiasedMetrics biased = CompressionBias.Find(compression, planned.Spec.Upgrade?.Operators);
         if (biased.Unmeasured.Contains(metric)) return true;
+        // The remaining causes excuse a difference only if the run itself, and so its digest, is unchanged.
         if (before.Digest != now.Digest) return false;
-        double oldValue = before.Figures.GetValueOrDefault(metric).Value;
+        double oldValue = ValueOf(before, metric);
         return biased.Understates(metric, oldValue)
-            || (metric == HealthObserver.Symptoms.Name && oldValue - now.Figures.GetValueOrDefault(metric).Value is 1);
+            || (metric == HealthObserver.Symptoms.Name && oldValue - ValueOf(now, metric) is 1);
     }
 
     /// <summary>Before 0.13.0, <c>tx-lost</c> left out refusals, late transactions were a symptom only as a share of
@@ -83,7 +85,7 @@ internal static class RedefinedMetrics
         return metric == HealthObserver.Symptoms.Name && (IsAboveZero(LossMetrics.Lost)
             || IsAboveZero(TransactionHarm.Slow) || IsAboveZero(DivergenceMetrics.ScriptsRefused));
 
-        bool IsAboveZero(MetricDefinition count) => now.Figures.GetValueOrDefault(count.Name).Value > 0;
+        bool IsAboveZero(MetricDefinition count) => ValueOf(now, count.Name) > 0;
     }
 
     /// <summary>The metrics that releases before 0.8.0 could not measure in a run, and later ones may.</summary>
@@ -106,7 +108,7 @@ internal static class RedefinedMetrics
         if (!before.Figures.TryGetValue(metric, out CensoredValue oldValue)
             || !now.Figures.TryGetValue(metric, out CensoredValue value))
             return false;
-        bool hadDrift = before.Figures.GetValueOrDefault(ScheduleDrift.Drift.Name).Value != 0;
+        bool hadDrift = ValueOf(before, ScheduleDrift.Drift.Name) != 0;
         return oldValue.Value - value.Value is 1 && (hasNoSchedule || !hadDrift);
     }
 

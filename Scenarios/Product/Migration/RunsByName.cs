@@ -34,12 +34,13 @@ internal static class RunsByName
     private static bool Fits(RunRecord record, PlannedRun planned)
     {
         (Measurement run, RunSpec spec) = (record.Measurement, planned.Spec);
-        return (run.Starts.Count > 0) == (spec.Upgrade is not null)
-            && (run[PipelineMetrics.ChunkFaults.Name] is not null) == (spec.Pipeline is not null)
+        bool recordHasUpgrade = run.Starts.Count > 0;
+        bool recordHasPipeline = run[PipelineMetrics.ChunkFaults.Name] is not null;
+        return recordHasUpgrade == (spec.Upgrade is not null) && recordHasPipeline == (spec.Pipeline is not null)
             && HasLength(record, spec.Stop) && HasLeaders(run, spec);
     }
 
-    /// <summary>A run ends at its last view or at its time, unless it was given up after a halt.</summary>
+    /// <summary>Whether a run ended at its planned view or time, or earlier after a halt.</summary>
     private static bool HasLength(RunRecord record, StopCondition stop)
     {
         if (record.Measurement.Halted is not null) return record.HighestView < stop.View.Value;
@@ -47,10 +48,10 @@ internal static class RunsByName
             : record.HighestView == stop.View.Value && record.EndedAtNanoseconds < stop.Time.Nanoseconds;
     }
 
-    /// <summary>The leaders follow from the seed, the nodes, their weights and the epochs. The first release stored
-    /// their numbers, and both stored none for a view without a proposal.</summary>
+    /// <summary>Whether a run's leaders are those that follow from the planned seed, nodes, weights and epochs. The first release stored their indexes instead of names, and neither stored one for a view without a proposal.</summary>
     private static bool HasLeaders(Measurement run, RunSpec spec)
     {
+        // A leader rule chooses during the run, so the plan cannot predict its leaders.
         if (spec.ChoosesLeaders) return false;
         NodeDirectory nodes = new(spec);
         return run.Views.Rows.Where(row => double.IsFinite(row.PublishedSeconds)).All(row =>

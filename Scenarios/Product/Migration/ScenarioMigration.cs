@@ -26,7 +26,7 @@ internal static class ScenarioMigration
     public static YamlNode Migrate(YamlNode file) =>
         FormatOf(file) is First ? new Walk(isOld: true).Migrate(file) : file;
 
-    /// <summary>The same, but an old name in a file of today's format gets an error that gives the new one.</summary>
+    /// <summary>The file with today's names. In a file of today's format, an old name is an error that gives the new one.</summary>
     public static YamlNode MigrateOrThrow(YamlNode file) => new Walk(FormatOf(file) is First).Migrate(file);
 
     /// <summary>Format 1 accepted an expectation on a metric that the runs cannot measure. Such a file must still open,
@@ -60,17 +60,13 @@ internal static class ScenarioMigration
         {
             ("metric", YamlScalar name) => entry with { Value = Rename(name, FirstNames.MetricNow) },
             ("class", YamlScalar name) => entry with { Value = Rename(name, FirstNames.ClassNow) },
-            ("margins", YamlMapping margins) => entry with
-            {
-                Value = margins with
-                {
-                    Entries = [.. margins.Entries.Select(yamlEntry => yamlEntry with
-                    {
-                        Key = Rename(yamlEntry.Key, FirstNames.MetricNow),
-                    })],
-                },
-            },
+            ("margins", YamlMapping margins) => entry with { Value = RenameMetricKeys(margins) },
             _ => entry with { Value = Migrate(entry.Value) },
+        };
+
+        private YamlMapping RenameMetricKeys(YamlMapping margins) => margins with
+        {
+            Entries = [.. margins.Entries.Select(row => row with { Key = Rename(row.Key, FirstNames.MetricNow) })],
         };
 
         private YamlScalar Rename(YamlScalar name, Func<string, string?> findCurrentName)

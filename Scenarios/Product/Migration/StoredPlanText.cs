@@ -9,6 +9,7 @@ namespace FlowSim.Scenarios;
 /// </summary>
 internal static class StoredPlanText
 {
+    /// <summary>Regular expressions for the older wordings, with their replacements.</summary>
     private static readonly (string Older, string Current)[] Wordings =
     [
         (@"^(.*): tau0 ", "$1: target view time "),
@@ -28,7 +29,7 @@ internal static class StoredPlanText
         (@"(?<=^recovery: .*)final block", "finalized block"),
     ];
 
-    /// <summary>A current run's plan without the line that the baseline's release did not write.</summary>
+    /// <summary>A current run's plan, without the line on emergency sealing if the baseline has the first format, which lacks it.</summary>
     public static IReadOnlyList<string> Comparable(BaselineRun now, BaselineRun before) => !before.IsDigestOld
         ? now.Plan
         : [.. now.Plan.Where(line => !line.StartsWith("emergency sealing: ", StringComparison.Ordinal))];

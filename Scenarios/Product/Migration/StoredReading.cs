@@ -2,8 +2,7 @@ using System.Threading;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>The scope in which scenario files are read to evaluate a release's stored runs, and not to simulate.
-/// </summary>
+/// <summary>An ambient scope in which scenario files are read to evaluate the stored runs of some release, and not to simulate. Inside it, the planner follows that release (see <see cref="OldPlanning"/>).</summary>
 internal static class StoredReading
 {
     /// <summary>The release of this build, which new plans, baselines and histories name.</summary>
@@ -26,6 +25,7 @@ internal static class StoredReading
     /// <summary>The release that stored the runs; outside the scope, the current one.</summary>
     public static Version Release => Ambient.Value ?? Current;
 
+    /// <summary>Calls a function inside the scope of the release that stored some runs.</summary>
     /// <param name="build">The hash of the build that stored the runs.</param>
     /// <param name="named">The release that the build's plans name; null without plans.</param>
     public static T ReadAs<T>(string build, Func<T> read, Version? named = null)

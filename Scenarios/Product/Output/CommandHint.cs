@@ -11,11 +11,17 @@ internal static class CommandHint
 {
     /// <summary>The command that starts this program: <c>flowsim</c>, or the user's host program with custom rules.
     /// </summary>
-    public static string Executable => RuleRegistry.Host is not { } host ? Build.Executable
-        // The SDK sets EntryPointFilePath under 'dotnet run FILE.cs', which also recompiles an edited rule.
-        : AppContext.GetData("EntryPointFilePath") is string source && File.Exists(source)
-            ? $"dotnet run {QuoteShortestPath(source)} --"
-            : $"dotnet {QuoteShortestPath(host)}";
+    public static string Executable
+    {
+        get
+        {
+            if (RuleRegistry.Host is not { } host) return Build.Executable;
+            // The SDK sets EntryPointFilePath under 'dotnet run FILE.cs', which also recompiles an edited rule.
+            return AppContext.GetData("EntryPointFilePath") is string source && File.Exists(source)
+                ? $"dotnet run {QuoteShortestPath(source)} --"
+                : $"dotnet {QuoteShortestPath(host)}";
+        }
+    }
 
     /// <summary>The file, the selection and the results folder, quoted for the user's shell.</summary>
     public static string Arguments(RunOptions options) =>
@@ -38,26 +44,30 @@ internal static class CommandHint
     public static string OnRun(string verb, RunOptions options, RunKey run) =>
         $"{Executable} {verb} {Arguments(options with { Selection = new Selection(run.Scenario, run.Set, run.Seed) })}";
 
-    /// <summary>The lines that say how to explain each warning about runs or, without any, an example run.</summary>
+    /// <summary>Lines with an <c>explain</c> command for a run of each warning or, without warnings, for an example run.</summary>
     public static string Stories(RunOptions options, IEnumerable<FindingGroup> warnings, RunKey? example) =>
         string.Concat(AffectedRuns.Hints(warnings, run => OnRun("explain", options, run)).Select(line => $"{line}\n")
             .DefaultIfEmpty(example is { } any ? $"Story of a run: {OnRun("explain", options, any)}\n" : ""));
 
-    /// <summary>What the commands that follow an answer share.</summary>
+    /// <summary>The program, file and options that the commands suggested in an answer share.</summary>
     public static AnswerContext OfAnswer(RunOptions options) =>
-        new(Quote.Argument(options.File), Options(null, options.Out))
+        new(Quote.Argument(options.File), Options(selection: null, options.Out))
         { Executable = Executable, Seeds = SeedsOption(options.Selection.Seeds) };
 
     /// <summary>The arguments that the commands in a file's HTML report share.</summary>
     public static PageCommand OfPage(RunOptions options) =>
-        new(Quote.Argument(options.File), Options(null, options.Out)) { Seeds = SeedsOption(options.Selection.Seeds) };
+        new(Quote.Argument(options.File), Options(selection: null, options.Out))
+        { Seeds = SeedsOption(options.Selection.Seeds) };
 
     /// <summary>The option <c>--seeds</c> after a space; empty for null.</summary>
     public static string SeedsOption(int? count) =>
         count is null ? "" : FormattableString.Invariant($" --seeds {count}");
 
-    private static string QuoteShortestPath(string path) => Quote.Argument(
-        Path.GetRelativePath(".", path) is var relative && relative.Length < path.Length ? relative : path);
+    private static string QuoteShortestPath(string path)
+    {
+        string relative = Path.GetRelativePath(".", path);
+        return Quote.Argument(relative.Length < path.Length ? relative : path);
+    }
 
     private static string Options(Selection? selection, string results, Func<string, string> quote) =>
         Option("--scenario", selection?.Scenario, quote)

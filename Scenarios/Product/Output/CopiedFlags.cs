@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Output;
 
-/// <summary>The text of "Copy flags": what a real network must change to run a parameter set.</summary>
+/// <summary>The text of the report's "Copy flags" button: what a real network must change to run a parameter set.</summary>
 /// <remarks>A value is listed if it differs from the baseline's or from flow-go's default, so the text is complete for
 /// a node that runs either. The profile's own switches, such as its ledger service, are no change.</remarks>
 internal static class CopiedFlags
@@ -14,16 +14,18 @@ internal static class CopiedFlags
     public static string Format(Scenario scenario, ParameterSet set)
     {
         ParameterSet baseline = scenario.Sets[0];
-        ILookup<Role, string> flags = FindChanged(ParameterFormat.FlagSettings, baseline, set)
-            .Select(setting => (Role: Role.Consensus, Text: $"--{setting.Field.Key}={setting.TextIn(set.Parameters)}"))
-            .Concat(from flag in RoleFlag.All
-                    let text = flag.ChangedIn(scenario.In(set), set)
-                    where text is not null && (text != InBaseline(flag) || text != flag.InProfileOf(scenario))
-                    from role in flag.Roles
-                    select (Role: role, Text: text))
-            .ToLookup(entry => entry.Role, entry => entry.Text);
+        IEnumerable<(Role Role, string Text)> consensusFlags = FindChanged(ParameterFormat.FlagSettings, baseline, set)
+            .Select(setting => (Role.Consensus, $"--{setting.Field.Key}={setting.TextIn(set.Parameters)}"));
+        IEnumerable<(Role Role, string Text)> roleFlags =
+            from flag in RoleFlag.All
+            let text = flag.ChangedIn(scenario.In(set), set)
+            where text is not null && (text != InBaseline(flag) || text != flag.InProfileOf(scenario))
+            from role in flag.Roles
+            select (role, text);
+        ILookup<Role, string> flags = consensusFlags.Concat(roleFlags).ToLookup(flag => flag.Role, flag => flag.Text);
         string[] dropped = [.. RoleFlag.All.Where(flag => flag.ChangedIn(scenario.In(set), set) is null)
             .Select(InBaseline).OfType<string>()];
+        // Consensus nodes come first.
         List<string> lines = [.. flags.OrderBy(group => group.Key != Role.Consensus).ThenBy(group => group.Key)
             .Select(group => $"# For {NodesFormat.NameOf(group.Key)} nodes\n{string.Join(' ', group)}")];
         lines.AddRange(dropped.Select(flag => $"# Remove the baseline's flag '{flag}'."));
@@ -50,10 +52,13 @@ internal static class CopiedFlags
             yield return $"# A switch that flow-go lacks: {PipelineSwitches.WhenCertified}";
     }
 
+    /// <summary>The settings whose value in a set differs from the baseline's, or from flow-go's default.</summary>
     private static IEnumerable<Setting<Parameters>> FindChanged(
-        IEnumerable<Setting<Parameters>> settings, ParameterSet baseline, ParameterSet set) => settings.Where(setting =>
-            ((Parameters[])[baseline.Parameters, Parameters.Shipped]).Any(other =>
-                setting.TextIn(set.Parameters) != setting.TextIn(other)));
+        IEnumerable<Setting<Parameters>> settings, ParameterSet baseline, ParameterSet set) =>
+        from setting in settings
+        let value = setting.TextIn(set.Parameters)
+        where value != setting.TextIn(baseline.Parameters) || value != setting.TextIn(Parameters.Shipped)
+        select setting;
 
     /// <summary>How governance gives the profile's network this view time. Cruise control divides an epoch's target
     /// duration by its views, so the views change, and the epoch and its phases keep their durations.</summary>

@@ -17,15 +17,27 @@ internal sealed class CruiseCharts(ScenarioRuns on, IReadOnlyList<string> sets)
     private IEnumerable<ScenarioRuns> Conditions => on.SelectVariants(on.Scenario.Conditions).Prepend(on)
         .OrderByDescending(variant => variant.Measured.Any(run => run[Recovery.Time.Name] is not null));
 
-    /// <summary>The runs of the condition that shows a recovery; null for the base case.</summary>
-    public (Measurement Run, RunSpec? Spec)[]? Recovering =>
-        Conditions.First() is var first && !ReferenceEquals(first, on) ? WithViews(first) : null;
+    /// <summary>The runs of the first condition that has a recovery; null if that is the base case, or none has one.</summary>
+    public (Measurement Run, RunSpec? Spec)[]? Recovering
+    {
+        get
+        {
+            ScenarioRuns first = Conditions.First();
+            return ReferenceEquals(first, on) ? null : WithViews(first);
+        }
+    }
 
-    public Overlay? Overlaid(string? subject) => Conditions
-        .Select(
-            variant => OverlaidCondition.Of(MetricFormatter.Heading(variant.Scenario.Condition), WithViews(variant)))
-        .OfType<OverlaidCondition>().ToArray() is [_, ..] all ? new Overlay(all, subject) : null;
+    /// <summary>The chart that overlays the sets' runs under each condition; null if there is nothing to draw.</summary>
+    public Overlay? Overlaid(string? subject)
+    {
+        OverlaidCondition[] conditions = [.. Conditions.Select(ChartOf).OfType<OverlaidCondition>()];
+        return conditions is [] ? null : new Overlay(conditions, subject);
 
+        OverlaidCondition? ChartOf(ScenarioRuns variant) =>
+            OverlaidCondition.Of(MetricFormatter.Heading(variant.Scenario.Condition), WithViews(variant));
+    }
+
+    /// <summary>A variant's runs for some seeds, requested ones first. Per-view data that is not in memory is read again from the record.</summary>
     private (Measurement Run, RunSpec? Spec)[] WithViews(ScenarioRuns variant)
     {
         HashSet<ulong> seeds = [.. variant.Measured.OrderByDescending(run => on.Requested?.Contains(run.Key))

@@ -7,9 +7,8 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Output;
 
-/// <summary>Ends a PNG or SVG file with a hash of its content and of all that it was drawn from.</summary>
-/// <remarks>The figure itself has the hash, so a killed or concurrent process cannot make a stale one seem current.
-/// It covers the inputs of the charts, as selecting their data would already slow a cached run.</remarks>
+/// <summary>Ends a PNG or SVG file with a hash of its content and of all that it was drawn from, so that a current plot need not be drawn again.</summary>
+/// <remarks>The file itself has the hash, so a killed or concurrent process cannot make a stale one seem current. The hash covers the runs and the result instead of the charts' data, as selecting that would already slow a cached run.</remarks>
 internal sealed class FigureStamp
 {
     /// <summary>The chunk that ends every PNG file.</summary>
@@ -17,7 +16,6 @@ internal sealed class FigureStamp
 
     private readonly XxHash128 inputs = new();
 
-    /// <param name="result">The outcome's result as JSON.</param>
     public FigureStamp(ScenarioFile file, ScenarioOutcome outcome, byte[] result)
     {
         ScenarioRuns runs = outcome.Source!;
@@ -73,6 +71,7 @@ internal sealed class FigureStamp
         all.Append(content);
         string hash = Convert.ToHexStringLower(all.GetCurrentHash());
         if (!isPng) return Encoding.ASCII.GetBytes($"<!-- {Build.Executable} {hash} -->\n");
+        // A PNG chunk is its data's length in four bytes, its type and data, and a CRC of those two.
         byte[] text = Encoding.ASCII.GetBytes($"tEXt{Build.Executable}\0{hash}"), checksum = new byte[4];
         BinaryPrimitives.WriteUInt32BigEndian(checksum, Crc32.HashToUInt32(text));
         return [0, 0, 0, (byte)(text.Length - "tEXt".Length), .. text, .. checksum, .. PngEnd];

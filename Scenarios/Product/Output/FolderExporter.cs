@@ -18,7 +18,7 @@ internal sealed class FolderExporter(ResultsFolder folder, ScenarioFile file, Ru
     /// <summary>Whether each outcome ends with the commands that explain its runs.</summary>
     public bool PrintsExample { get; init; } = true;
 
-    /// <summary>The line after short answers that says where their files are; otherwise empty.</summary>
+    /// <summary>The line that names the files of all scenarios, to print after short answers; empty with <c>--details</c>.</summary>
     public string Closing { get; private set; } = "";
 
     public void Export(ScenarioOutcome outcome)
@@ -36,6 +36,7 @@ internal sealed class FolderExporter(ResultsFolder folder, ScenarioFile file, Ru
             return;
         }
 
+        // Only sensitivity and robustness have variants. They write a CSV file of their own, and draw no plots.
         string reports = outcome switch
         {
             { HasVariants: true, ReportFile: var name } => $"{name}, {Path.ChangeExtension(name, "csv")}",

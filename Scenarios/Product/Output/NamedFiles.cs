@@ -3,8 +3,8 @@ using FlowSim.Scenarios.Evaluation;
 
 namespace FlowSim.Scenarios.Output;
 
-/// <summary>The files of a report folder that the closing lines name.</summary>
-/// <param name="Data">The tables of all runs and of the values in Results.</param>
+/// <summary>The files of a report folder that the terminal's closing line, "Results: …", names.</summary>
+/// <param name="Data">The CSV files of all runs and of the estimates.</param>
 /// <param name="Figures">The PNG files, beginning with the one that is closest to the answer.</param>
 internal sealed record NamedFiles(string Folder, string[] Data, string[] Figures)
 {
@@ -16,7 +16,7 @@ internal sealed record NamedFiles(string Folder, string[] Data, string[] Figures
             : [.. new DirectoryInfo(folder).EnumerateFiles().Select(file => file.Name).Order(StringComparer.Ordinal)];
         string[] main = outcome.Story is null ? MainFigures : ["run.png"];
         IEnumerable<string> figures = main.Concat(found.Where(name => Path.GetExtension(name) is ".png"));
-        // A test of the assumptions draws nothing, so any figures are those of another command.
+        // Sensitivity and robustness, which have variants, draw nothing, so any plots are those of another command.
         return new NamedFiles(folder, [AllRunsCsv.File, .. Existing([EstimatesCsv.File])],
             outcome.HasVariants ? [] : Existing(figures));
 

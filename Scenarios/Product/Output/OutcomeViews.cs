@@ -11,21 +11,28 @@ internal static class OutcomeViews
     {
         /// <summary>The runs for the controller chart; null without per-view data. If one seed was requested, that seed
         /// is shown.</summary>
-        public ControllerRuns? Controller => ControllerRuns.Of(outcome.Cruise?.Recovering ?? outcome.RunsWithSpecs,
-            outcome.Source?.Requested?.Select(key => key.Seed).Distinct().ToArray() is [var only] ? only : null);
+        public ControllerRuns? Controller
+        {
+            get
+            {
+                ulong[]? seeds = outcome.Source?.Requested?.Select(key => key.Seed).Distinct().ToArray();
+                ulong? onlySeed = seeds is [var only] ? only : null;
+                return ControllerRuns.Of(outcome.Cruise?.Recovering ?? outcome.RunsWithSpecs, onlySeed);
+            }
+        }
 
-        /// <summary>Null unless the charts show the schedule, and the runs have per-view data.</summary>
+        /// <summary>The cruise-control charts; null unless the result is about the schedule, and the runs have per-view data.</summary>
         public CruiseCharts? Cruise =>
             CruiseMetrics.ShowsSchedule(outcome.Result) && outcome.Source is { HasViews: true } runs
                 ? new CruiseCharts(runs, outcome.Result.Sets)
                 : null;
 
-        /// <inheritdoc cref="AnswerContext.Story"/>
+        /// <summary>The story of the only run, if that is what the scenario asks for; otherwise null.</summary>
         public RunStory? Story => outcome.Source is not null && outcome.Result.IsStory
             ? new PlayedRuns(outcome).First?.Story
             : null;
 
-        /// <inheritdoc cref="AnswerContext.FindFlags"/>
+        /// <summary>The flags with which a real network runs a set; null if they are unknown, or the same in all sets.</summary>
         public WinnerFlags? FindFlags(string name)
         {
             if (outcome.Source?.Scenario is not { } scenario) return null;

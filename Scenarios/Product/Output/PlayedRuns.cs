@@ -19,7 +19,7 @@ internal sealed class PlayedRuns
     /// <summary>The number of seeds that are replayed even if nothing went wrong in them.</summary>
     private const int HealthySeeds = 2;
 
-    private readonly Dictionary<RunKey, (ScenarioRuns On, PlannedRun Plan, Measurement Run)> runsByKey = [];
+    private readonly Dictionary<RunKey, (ScenarioRuns Variant, PlannedRun Plan, Measurement Run)> runsByKey = [];
     private readonly IReadOnlyList<Measurement> baseCaseRuns;
     private readonly ScenarioResult result;
 
@@ -49,6 +49,8 @@ internal sealed class PlayedRuns
     /// <summary>The Replay tab's runs: the first one, those that the Problems tab links to, each set's worst, and
     /// others while there is room. Each comes with another set's run of the same seed. Null if none has events.
     /// </summary>
+    /// <param name="selectors">The labels of the controls that choose a set.</param>
+    /// <param name="valuesOf">Gives a set's value for each of those controls.</param>
     public ReplayChart? Panel(RunKey[] problemRuns, IReadOnlyList<string> selectors,
         Func<string, IReadOnlyList<string>> valuesOf)
     {
@@ -59,16 +61,18 @@ internal sealed class PlayedRuns
         ulong[] seeds = [.. keys.Select(key => key.Seed).Distinct().Order().Take(HealthySeeds)];
         OrderedDictionary<RunKey, PlayedRun> shown = [];
         long bytes = 0;
-        Add(WithOtherSets([keys[0]], 2), long.MaxValue);
-        Add([.. problemRuns, .. worst, .. WithOtherSets([.. problemRuns, .. worst], 2)], MaxBytes);
-        Add(InAllSets([keys[0], .. ranked.Where(run => Symptoms.Label(run) is not null).Select(run => run.Key),
-            .. keys.Where(key => seeds.Contains(key.Seed))]), MaxBytesOfOthers);
+        RunKey first = keys[0];
+        RunKey[] keyRuns = [.. problemRuns, .. worst];
+        IEnumerable<RunKey> withSymptoms = ranked.Where(run => Symptoms.Label(run) is not null).Select(run => run.Key);
+        Add(WithOtherSets([first], setCount: 2), long.MaxValue);
+        Add([.. keyRuns, .. WithOtherSets(keyRuns, setCount: 2)], MaxBytes);
+        Add(InAllSets([first, .. withSymptoms, .. keys.Where(key => seeds.Contains(key.Seed))]), MaxBytesOfOthers);
         foreach (Measurement run in ReplayChart.WithTimeline(baseCaseRuns).Where(run => !shown.ContainsKey(run.Key)))
             shown.Add(run.Key, Play(run.Key, hasTimeline: false));
         if (WithEvents(shown.Values) is not [_, ..] kept) return null;
-        return ReplayChart.Of(kept, sets, selectors, valuesOf, baseCase: keys[0].Scenario) with
+        return ReplayChart.Of(kept, sets, selectors, valuesOf, baseCase: first.Scenario) with
         {
-            IsStored = shown[keys[0]].Course is not null,
+            IsStored = shown[first].Course is not null,
         };
 
         IEnumerable<RunKey> WithOtherSets(IEnumerable<RunKey> runs, int setCount) => runs.SelectMany(key =>
@@ -93,13 +97,16 @@ internal sealed class PlayedRuns
     /// </summary>
     private static PlayedRun[] WithEvents(IReadOnlyCollection<PlayedRun> runs)
     {
-        ILookup<bool, PlayedRun> byQuietness = runs.ToLookup(run => run.Story is { HasEvents: false });
-        HashSet<(string, ulong)> eventful = [.. byQuietness[false].Select(SeedOf)];
-        return [.. byQuietness[false], .. byQuietness[true].Where(run => eventful.Contains(SeedOf(run)))];
+        PlayedRun[] withEvents = [.. runs.Where(run => !IsQuiet(run))];
+        HashSet<(string, ulong)> eventful = [.. withEvents.Select(SeedOf)];
+        return [.. withEvents, .. runs.Where(run => IsQuiet(run) && eventful.Contains(SeedOf(run)))];
+
+        static bool IsQuiet(PlayedRun playedRun) => playedRun.Story is { HasEvents: false };
 
         static (string, ulong) SeedOf(PlayedRun playedRun) => (playedRun.Run.Key.Scenario, playedRun.Run.Key.Seed);
     }
 
+    /// <summary>A run for the report. Its timeline (course) is read again from the record if it is not in memory.</summary>
     private PlayedRun Play(RunKey key, bool hasTimeline = true)
     {
         (ScenarioRuns scenarioRuns, PlannedRun plan, Measurement run) = runsByKey[key];

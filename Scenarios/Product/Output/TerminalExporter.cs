@@ -37,14 +37,19 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     {
         if (outcome is not { SelectedMetrics: { } isShown, Comparison: { } judged, Source: { } runs }) return;
         foreach (CostStudy cost in outcome.Costs) Show(CostTable.Build(cost, judged.Shortlist, isShort: true));
+        // A sweep that forms a curve compares the sets at each of its levels. With no such level, only the values remain.
         if (outcome.Result.Curve is { Levels: [] })
-            Show(runs.WithLength(SummaryTable.Of(judged.Study with
-            {
-                Metrics = [.. judged.Study.Metrics.Where(comparison => isShown(comparison.Metric))],
-            })));
+        {
+            var selected = judged.Study with { Metrics = [.. judged.Study.Metrics.Where(row => isShown(row.Metric))] };
+            Show(runs.WithLength(SummaryTable.Of(selected)));
+        }
+
         foreach (StudyComparison study in outcome.Result.Curve?.Levels.Select(level => level.Judged) ?? [judged])
+        {
             Show(runs.WithLength(StackedTable.Build(study, isShown)),
-                runs.WithLength(CompareTable.Build(study, isShown)));
+                list: runs.WithLength(CompareTable.Build(study, isShown)));
+        }
+
         output.Write("\n");
     }
 

@@ -10,14 +10,14 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="groups">The groups that have been drawn so far.</param>
 internal sealed class ClusterSelection(Scenario scenario, KeyedRandom random, IReadOnlyList<NodeGroup> groups)
 {
-    /// <summary>The epochs whose members are being resolved.</summary>
+    /// <summary>The epochs whose members are being resolved, to detect a cluster that depends on itself.</summary>
     private readonly HashSet<int> resolving = [];
 
     /// <summary>The epoch of a selector's cluster.</summary>
     /// <exception cref="ScenarioException">The scenario has no clusters.</exception>
     public static int EpochOf(WrittenSelector selector, Scenario scenario) =>
-        scenario.Pipeline is { Spec.Clusters.Count: > 0 and var perEpoch }
-            ? selector.Cluster!.Value / perEpoch
+        scenario.Pipeline is { Spec.Clusters.Count: > 0 } pipeline
+            ? selector.Cluster!.Value / pipeline.Spec.Clusters.Count
             : throw selector.At.Error("this scenario has no clusters, as it has no transactions; add a 'pipeline' with "
                 + "'clusters', or select by 'role'");
 
@@ -26,7 +26,8 @@ internal sealed class ClusterSelection(Scenario scenario, KeyedRandom random, IR
     public static WrittenMembership[] Deciding(int epoch, Scenario scenario)
     {
         WrittenMembership[] entries = [.. scenario.Protocol?.Members ?? []];
-        return entries[..(Array.FindLastIndex(entries, entry => entry.Joins > epoch || entry.LeavesAfter < epoch) + 1)];
+        int last = Array.FindLastIndex(entries, entry => entry.Joins > epoch || entry.LeavesAfter < epoch);
+        return entries[..(last + 1)];
     }
 
     /// <summary>The error for a cluster whose members depend on themselves.</summary>

@@ -4,8 +4,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Plans the control of a scenario with only one set: the same seeds without the faults and mishaps, to show
-/// what those changed.</summary>
+/// <summary>Plans the control of a scenario with only one set: the same seeds without the mishaps (faults, bugs and operators' mistakes), to show what those changed.</summary>
 /// <remarks>A control is derived from the planned run, and not from the file. So it keeps the run's schedule, length
 /// and compression, and a study has the same control as its expansion.</remarks>
 internal static class Controls
@@ -28,7 +27,8 @@ internal static class Controls
     public static PlannedRun Derive(PlannedRun run)
     {
         RunSpec spec = WithoutTwins(run);
-        SortedSet<Mishap> without = spec.Nodes.Count < run.Spec.Nodes.Count ? [Mishap.ByzantineNodes] : [];
+        bool hadTwins = spec.Nodes.Count < run.Spec.Nodes.Count;
+        SortedSet<Mishap> without = hadTwins ? [Mishap.ByzantineNodes] : [];
         without.UnionWith(Mishaps.In(run.Spec));
         return new PlannedRun(run.Scenario, run.Set, Mishaps.Remove(spec), run.ChecksInvariants)
         {
@@ -44,7 +44,7 @@ internal static class Controls
         Map: null, Tune: null, Strata: null, OrderingArms: [],
     };
 
-    /// <summary>Twins are further nodes, which selectors may have drawn, so the run is resolved again.</summary>
+    /// <summary>A run without twins, the second processes of Byzantine nodes. Selectors may have drawn them, so the run is resolved again.</summary>
     private static RunSpec WithoutTwins(PlannedRun run)
     {
         if (run.Spec.Nodes.All(node => node.TwinOf is null)) return run.Spec;

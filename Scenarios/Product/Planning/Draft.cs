@@ -3,8 +3,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A scenario with its invalid parts removed, so that the rest can be validated. It is never simulated.
-/// </summary>
+/// <summary>A scenario with its invalid parts removed, so that the rest can be validated and further errors found. It is never simulated. Validation rules are named as in <c>Planning/Rules</c>, by class and method.</summary>
 /// <param name="Scenario">The remaining YAML.</param>
 /// <param name="Unchecked">The plan rules to skip, because they would report the removed parts as missing.</param>
 internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Unchecked)
@@ -62,22 +61,24 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     {
         if (error.At is not var (file, line, column)) return null;
         SourcePosition at = new(file, line, column);
-        if (error.Rule is null && !Contains(Scenario, at, [])) return this;
-        // A misspelt key is corrected, unless it belongs in another section.
+        bool isFormatErrorElsewhere = error.Rule is null && !Contains(Scenario, at, []);
+        if (isFormatErrorElsewhere) return this;
+        // A misspelt key is corrected, unless it belongs in another section, in which case WithHome rewords the error.
         if (error.Meant is { } key && ReferenceEquals(KeyHints.WithHome(error, Scenario), error))
-            return this with
-            {
-                Scenario = (YamlMapping)RenameKey(Scenario, at, key, new(ReferenceEqualityComparer.Instance)),
-            };
+        {
+            YamlNode corrected = RenameKey(Scenario, at, key, new(ReferenceEqualityComparer.Instance));
+            return this with { Scenario = (YamlMapping)corrected };
+        }
+
         if (ReplaceTopLevelKey(error, at) is { } filled) return this with { Scenario = filled };
         List<string> rules = [];
         List<YamlNode> removed = [];
-        var remaining = (YamlMapping)Prune(Scenario, "", 0, at, rules, removed)!;
+        var remaining = (YamlMapping)Prune(Scenario, path: "", depth: 0, at, rules, removed)!;
         // Other selectors may refer to a removed group, and would then get false errors.
         if (removed.Exists(HasGroup)) return null;
         if (removed.Count > 0) return new Draft(remaining, [.. Unchecked, .. rules]);
-        return Array.Find(Skippable, entry => entry.Rule == error.Rule)
-            is ({ } rule, { } others) ? this with { Unchecked = [.. Unchecked, rule, .. others] } : null;
+        if (Array.Find(Skippable, entry => entry.Rule == error.Rule) is not ({ } rule, { } repeating)) return null;
+        return this with { Unchecked = [.. Unchecked, rule, .. repeating] };
     }
 
     private static bool HasGroup(YamlNode entry) => entry is YamlMapping keys
@@ -93,6 +94,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
             if (isAtFault) return Scenario.With(key, Yaml.Word(value));
         }
 
+        // Drop a top-level key that exists nowhere in the format.
         if (error.Unknown is { IsForeign: true, Key: var unknown } && Scenario.Entries.Any(entry => entry.Key.At == at)
             && KeyLocator.Describe(ScenarioFormat.Section, unknown) is null) return Scenario.With(unknown, null);
         return Scenario.Find("decides") is { } decides && Contains(decides, at, [])
@@ -154,10 +156,9 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     /// </summary>
     private static YamlMapping? WithoutParameters(YamlMapping set, SourcePosition at)
     {
-        ILookup<bool, YamlEntry> entries = set.Entries.ToLookup(entry =>
-            ParameterFormat.Written.Any(field => field.Key == entry.Key.Text));
-        return entries[true].Any(entry => Contains(entry.Value, at, []))
-            ? set with { Entries = [.. entries[false]] } : null;
+        static bool IsParameter(YamlEntry entry) => ParameterFormat.Written.Any(field => field.Key == entry.Key.Text);
+        if (!set.Entries.Any(entry => IsParameter(entry) && Contains(entry.Value, at, []))) return null;
+        return set with { Entries = [.. set.Entries.Where(entry => !IsParameter(entry))] };
     }
 
     /// <summary>The validation rules to skip after removing the governance action at a source position.</summary>
@@ -168,8 +169,11 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         {
             if (Has(act, "eject", "recover", "extension-views", "parameters")) continue;
             if (!Has(act, "version-boundary", "delete-boundary", "freeze-period")) yield return Versions;
-            if (Has(act, "version-boundary") ? acts.Items.Any(other => Has(other, "delete-boundary"))
-                : !Has(act, "protocol-version", "execution-version")) yield return Boundaries;
+            // Removing a boundary matters only to a later deletion, and removing a version upgrade never does.
+            bool mayAffectBoundaries = Has(act, "version-boundary")
+                ? acts.Items.Any(other => Has(other, "delete-boundary"))
+                : !Has(act, "protocol-version", "execution-version");
+            if (mayAffectBoundaries) yield return Boundaries;
         }
     }
 

@@ -41,6 +41,7 @@ internal sealed class ErrorCollector(SourceFiles files)
             found.Add(first);
         }
 
+        // The scenario file's errors come first, and then those of included files, each in the order of their positions.
         string[] lines =
         [
             .. found.OrderBy(error => error.At?.File != files.Root.Name)
@@ -58,8 +59,9 @@ internal sealed class ErrorCollector(SourceFiles files)
         found.AddRange(ScenarioFormat.File.Mistakes(written, isComplete: true)
             .Select(error => KeyHints.WithHome(error, written))
             .DistinctBy(error => error.Message).Take(Max + 1));
-        if ((written as YamlMapping)?.Find("scenarios") is not { } list
-            || (list is YamlList && found.Exists(error => error.At == list.At.AsTuple))) return;
+        if ((written as YamlMapping)?.Find("scenarios") is not { } list) return;
+        bool isListItselfInvalid = list is YamlList && found.Exists(error => error.At == list.At.AsTuple);
+        if (isListItselfInvalid) return;
         YamlMapping[] scenarios = [.. list.Each.OfType<YamlMapping>()];
         try
         {
@@ -73,8 +75,8 @@ internal sealed class ErrorCollector(SourceFiles files)
 
         foreach (YamlMapping scenario in scenarios.DistinctBy(mapping => mapping.At))
         {
-            if (found.Where(error => error.At?.Line < scenario.At.Line).DistinctBy(error => error.At).Count() > Max)
-                break;
+            IEnumerable<ScenarioException> errorsAbove = found.Where(error => error.At?.Line < scenario.At.Line);
+            if (errorsAbove.DistinctBy(error => error.At).Count() > Max) break;
             // Check the whole grid too, since its strategies and cases can conflict with each other.
             if (scenario.Find("grid") is not null) RemoveFormatErrors(new Draft(scenario, []));
             ExamineCells(scenario, format);
@@ -124,6 +126,7 @@ internal sealed class ErrorCollector(SourceFiles files)
         }
     }
 
+    /// <summary>Plans a draft again and again, each time without the cause of the previous error.</summary>
     private List<ScenarioException> ErrorsOf(Draft first, int format)
     {
         List<ScenarioException> errors = [];
@@ -160,11 +163,11 @@ internal sealed class ErrorCollector(SourceFiles files)
         string?[] cases = [.. cells.Select(cell => cell.Case).Distinct()];
         string ofStrategies = FormatNames("strategy", "strategies", strategies);
         string ofCases = FormatNames("case", "cases", cases);
-        return cells.Length == all.Count(cell => strategies.Contains(cell.Strategy)) ? $"in {ofStrategies}"
-            : cells.Length == all.Count(cell => cases.Contains(cell.Case)) ? $"in {ofCases}"
-            : cells.Length == strategies.Length * cases.Length ? $"in {ofStrategies} with {ofCases}"
-            : FormattableString.Invariant($"in strategy '{cells[0].Strategy}' with case '{cells[0].Case}', and in ")
-                + FormattableString.Invariant($"{cells.Length - 1} more of the grid's cells");
+        if (cells.Length == all.Count(cell => strategies.Contains(cell.Strategy))) return $"in {ofStrategies}";
+        if (cells.Length == all.Count(cell => cases.Contains(cell.Case))) return $"in {ofCases}";
+        if (cells.Length == strategies.Length * cases.Length) return $"in {ofStrategies} with {ofCases}";
+        return FormattableString.Invariant($"in strategy '{cells[0].Strategy}' with case '{cells[0].Case}', and in ")
+            + FormattableString.Invariant($"{cells.Length - 1} more of the grid's cells");
     }
 
     private static string FormatNames(string singular, string plural, string?[] names) =>
@@ -173,14 +176,18 @@ internal sealed class ErrorCollector(SourceFiles files)
     /// <summary>A scenario reduced to one cell of its grid, or the whole scenario if it has no grid.</summary>
     private sealed record Cell(YamlMapping Scenario, string? Strategy, string? Case)
     {
-        public static IEnumerable<Cell> List(YamlMapping scenario) =>
-            scenario.Find("grid") is not YamlMapping grid || grid.Find("strategies") is not YamlList strategies
-                ? [new Cell(scenario, null, null)]
-                : from strategy in strategies.Items
-                  from node in grid.Find("cases") is YamlList cases ? cases.Items : (IEnumerable<YamlNode?>)[null]
-                  let alone = grid.With("scoreboard", null).With("strategies", Yaml.List(strategy))
-                  select new Cell(scenario.With("grid", node is null ? alone : alone.With("cases", Yaml.List(node))),
-                      NameOf(strategy), NameOf(node));
+        public static IEnumerable<Cell> List(YamlMapping scenario)
+        {
+            if (scenario.Find("grid") is not YamlMapping grid || grid.Find("strategies") is not YamlList strategies)
+                return [new Cell(scenario, Strategy: null, Case: null)];
+            // Without 'cases', null stands for the default case.
+            IEnumerable<YamlNode?> cases = (grid.Find("cases") as YamlList)?.Items ?? (IEnumerable<YamlNode?>)[null];
+            return from strategy in strategies.Items
+                   from gridCase in cases
+                   let oneColumn = grid.With("scoreboard", null).With("strategies", Yaml.List(strategy))
+                   let oneCell = gridCase is null ? oneColumn : oneColumn.With("cases", Yaml.List(gridCase))
+                   select new Cell(scenario.With("grid", oneCell), NameOf(strategy), NameOf(gridCase));
+        }
 
         /// <summary>
         /// Whether an error points at a whole <c>protocol</c> or <c>upgrade</c> section of the scenario or its grid.

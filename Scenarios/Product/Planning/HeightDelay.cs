@@ -4,10 +4,10 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>How much later than planned faults let the chain reach the heights that a script awaits.</summary>
+/// <summary>Estimates by how much faults delay the heights that the steps of a scripted upgrade wait for.</summary>
 internal static class HeightDelay
 {
-    /// <summary>Assumes that the chain stands still during each fault of consensus nodes.</summary>
+    /// <summary>The delay, if the chain stalls throughout each fault of consensus nodes that begins before the last such height.</summary>
     /// <exception cref="ScenarioException">Such a fault never ends, so only a run can tell.</exception>
     public static SimDuration Estimate(PlannedRun run, SourcePosition scenario)
     {
@@ -35,6 +35,7 @@ internal static class HeightDelay
     public static bool HasConsensus(RunSpec spec, NodeSet nodes) =>
         nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Consensus);
 
+    /// <summary>The faults of consensus nodes, or the whole run if some are Byzantine or have random outages.</summary>
     private static IEnumerable<Window> OfConsensus(RunSpec spec)
     {
         bool isLasting = spec.Liars.Any(behaviour => HasConsensus(spec, behaviour.Nodes))

@@ -23,9 +23,7 @@ internal sealed class IndexedPlan
             OnePerSet(others).ToLookup(run => (run.Scenario.NameInFile, run.Set.Name));
         foreach ((Scenario scenario, ParameterSet set) in OnePerSet(chosen).Select(run => (run.Scenario, run.Set)))
         {
-            IReadOnlyList<ulong> seeds = selection.Seed is { } only ? [only]
-                : selection.FirstSeeds is { } max ? [.. scenario.Seeds.Take(max)]
-                : scenario.Seeds;
+            IReadOnlyList<ulong> seeds = SelectSeeds(scenario, selection);
             blocks.Add(new Block(seeds, [Plan.BySeed(scenario, set, checksInvariants),
                 .. variants[(scenario.Name, set.Name)].Select(
                     run => Plan.BySeed(run.Scenario, run.Set, checksInvariants))]));
@@ -66,8 +64,16 @@ internal sealed class IndexedPlan
             .Select(At)];
     }
 
+    private static IReadOnlyList<ulong> SelectSeeds(Scenario scenario, Selection selection)
+    {
+        if (selection.Seed is { } only) return [only];
+        return selection.FirstSeeds is { } max ? [.. scenario.Seeds.Take(max)] : scenario.Seeds;
+    }
+
     private static IEnumerable<PlannedRun> OnePerSet(IEnumerable<PlannedRun> runs) =>
         runs.DistinctBy(run => (run.Scenario.Name, run.Set.Name));
 
+    /// <summary>The runs of one set, which have consecutive indexes, one per seed.</summary>
+    /// <param name="Variants">Plans a seed's run: first in the base case, then under each variant.</param>
     private sealed record Block(IReadOnlyList<ulong> Seeds, Func<ulong, PlannedRun>[] Variants);
 }

@@ -20,12 +20,14 @@ internal static class LateSelection
 
     /// <summary>The late nodes: the share of all operators, or without operators, of each role.</summary>
     /// <param name="random">Null to take the first by name.</param>
-    public static NodeSet Select(WrittenLate late, IReadOnlyList<NodeSpec> nodes, KeyedRandom? random) =>
-        new(nodes.Count,
-            Pools(late, nodes).SelectMany(operators => operators
-                .OrderBy(group => random?.For("late operators").Draw(Mix64.OfText(group.Key)))
-                .ThenBy(group => group.Key, StringComparer.Ordinal)
-                .Take(CountDrawn(late, operators.Length)).SelectMany(group => group)));
+    public static NodeSet Select(WrittenLate late, IReadOnlyList<NodeSpec> nodes, KeyedRandom? random)
+    {
+        IEnumerable<IGrouping<string, int>> DrawOperators(IGrouping<string, int>[] pool) => pool
+            .OrderBy(group => random?.For("late operators").Draw(Mix64.OfText(group.Key)))
+            .ThenBy(group => group.Key, StringComparer.Ordinal)
+            .Take(CountDrawn(late, pool.Length));
+        return new(nodes.Count, Pools(late, nodes).SelectMany(DrawOperators).SelectMany(ownNodes => ownNodes));
+    }
 
     /// <summary>The number of late operators, which is the same for every seed.</summary>
     public static int CountFor(WrittenLate late, IReadOnlyList<NodeSpec> nodes) =>
@@ -42,10 +44,11 @@ internal static class LateSelection
         (WrittenLate late, IReadOnlyList<NodeSpec> nodes) =
             (runs[0].EffectiveScenario.Upgrade!.Late!, runs[0].Spec.Nodes);
         if (!late.Roles.Contains(Role.Consensus)) return null;
-        (string Name, double Share)[] large = [.. FindQuorumBlockers(nodes, _ => true)];
+        (string Name, double Share)[] large = [.. FindQuorumBlockers(nodes, isAbsent: _ => true)];
         if (large.Length == 0) return null;
         PlannedRun[] withoutQuorum =
             [.. runs.Where(run => FindQuorumBlockers(run.Spec.Nodes, run.Spec.Upgrade!.Late!.Nodes.Contains).Any())];
+        // The chance that a large operator is late: computed for a share, 0 or 1 for fixed nodes, and else unknown.
         double? chance = late.Selector switch
         {
             null => ChanceOfAny(late, nodes, large.Length),
@@ -88,7 +91,7 @@ internal static class LateSelection
             .Aggregate(1.0, (none, i) => none * Math.Max(0, all - drawn - i) / (all - i));
     }
 
-    /// <summary>The groups of operators from which the share is drawn, each operator with its nodes.</summary>
+    /// <summary>The pools from which the share is drawn: one with all operators, or without operators, one per role. Each operator comes with its nodes' indexes.</summary>
     private static IEnumerable<IGrouping<string, int>[]> Pools(WrittenLate late, IReadOnlyList<NodeSpec> nodes)
     {
         bool hasOperators = HasOperators(nodes);

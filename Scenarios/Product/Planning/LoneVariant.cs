@@ -8,17 +8,17 @@ namespace FlowSim.Scenarios.Planning;
 /// </summary>
 internal static class LoneVariant
 {
-    /// <summary>The most letters taken from a name. It leaves room for a number within the limits on a name's letters
-    /// and bytes.</summary>
+    /// <summary>The most letters that a generated name keeps. That leaves room to append a number within the limits on names.</summary>
     private const int LongestName = 60;
 
     /// <summary>The scenario's keys with its variant's overrides, and without other conditions.</summary>
-    /// <remarks>Only a study's sets get the values of <c>overrides-sets</c>, as others may come from a sweep.</remarks>
+    /// <remarks>A variant with <c>overrides-sets</c> is written into the sets only for an upgrade study, as other sets may come from a sweep.</remarks>
     /// <param name="keepsExpectations">Whether it gets the expectations that apply under its condition.</param>
     public static YamlMapping Build(InputFile file, Scenario scenario, bool keepsExpectations = true)
     {
         YamlMapping written = scenario.Expansion
             ?? ScriptLength.WrittenOut(LoneScenario.Read(file, scenario), scenario);
+        // Some variants yield to the scenario's own keys (below), and others override them (above).
         (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = scenario.VariantLayers;
         YamlMapping[] layers = [.. below.Select(variant => variant.Model), written,
             .. above.Select(variant => variant.Model)];
@@ -41,20 +41,26 @@ internal static class LoneVariant
         return written.With("name", NameOf(scenario)).With("conditions", null).With("challenge", null)
             // The default warm-up depends on the faults of all conditions.
             .With("warmup-views", scenario.WarmupViews)
-            .With("expect", Entries(written.Find("expect")).Zip(scenario.Expectations)
-                .Where(entry => keepsExpectations && entry.Second.AsSetLimit.HoldsIn(scenario.Condition))
-                .Select(entry => entry.First.With("in", null)))
-            .With("limits", Entries(written.Find("limits")).Zip(scenario.Limits)
-                .Where(limit => limit.Second.AsSetLimit.HoldsIn(scenario.Condition))
-                // A limit on the weighted sum says nothing about one of its terms.
-                .Where(limit => scenario.Chances.All.Count == 0 || limit.Second.Limit.Metric != WindowMetrics.Downtime)
-                .Select(limit => limit.First.With("in", null)));
+            .With("expect", keepsExpectations ? ExpectationsThatApply(written, scenario) : [])
+            .With("limits", LimitsThatApply(written, scenario));
     }
 
     /// <summary>A valid name for the scenario: <c>study@early</c> becomes <c>study-early</c>.</summary>
     public static string NameOf(Scenario scenario) => scenario.Variant is null ? scenario.Name
         : string.Join('-', string.Concat(scenario.Name.EnumerateRunes().Take(LongestName))
             .Split(['@', '=', ',', '%', '-', '.', ' '], StringSplitOptions.RemoveEmptyEntries));
+
+    private static IEnumerable<YamlMapping> ExpectationsThatApply(YamlMapping written, Scenario scenario) =>
+        Entries(written.Find("expect")).Zip(scenario.Expectations, (keys, parsed) => (keys, parsed))
+            .Where(entry => entry.parsed.AsSetLimit.HoldsIn(scenario.Condition))
+            .Select(entry => entry.keys.With("in", null));
+
+    private static IEnumerable<YamlMapping> LimitsThatApply(YamlMapping written, Scenario scenario) =>
+        Entries(written.Find("limits")).Zip(scenario.Limits, (keys, parsed) => (keys, parsed))
+            .Where(entry => entry.parsed.AsSetLimit.HoldsIn(scenario.Condition))
+            // If conditions have chances, downtime is their weighted sum, whose limit says nothing about one of them.
+            .Where(entry => scenario.Chances.All.Count == 0 || entry.parsed.Limit.Metric != WindowMetrics.Downtime)
+            .Select(entry => entry.keys.With("in", null));
 
     private static YamlMapping WithParameters(YamlMapping written, YamlMapping[] layers)
     {
@@ -69,8 +75,8 @@ internal static class LoneVariant
     private static YamlMapping WithLists(YamlMapping written, Scenario scenario)
     {
         written = scenario.InjectedFaults!.Into(written);
-        if (scenario.Sets[0].Swept is [] && !Entries(written.Find("sets")).Any())
-            return WithEditedLists(written, scenario.Sets[0], scenario);
+        bool hasOnlyDefaultSet = scenario.Sets[0].Swept is [] && !Entries(written.Find("sets")).Any();
+        if (hasOnlyDefaultSet) return WithEditedLists(written, scenario.Sets[0], scenario);
         return written.With("sets", Entries(written.Find("sets")).Zip(scenario.Sets,
             (keys, set) => WithEditedLists(set.InjectedFaults?.IntoSet(keys) ?? keys, set, scenario)));
     }

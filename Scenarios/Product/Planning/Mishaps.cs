@@ -27,7 +27,7 @@ internal static class Mishaps
                 Pipeline = spec.Pipeline! with { Workload = spec.Pipeline.Workload with { Steps = [] } },
             }),
         OfUpgrade(Mishap.LateOperators, upgrade => upgrade.Late is not null, upgrade => upgrade with { Late = null }),
-        // A spork's plan stages its image by such actions.
+        // Staging an image is no mistake: a spork's plan does it by such an action.
         OfUpgrade(Mishap.Mistakes, upgrade => upgrade.Acts.Any(act => act is not OperatorAct.Stage),
             upgrade => upgrade with { Acts = [.. upgrade.Acts.OfType<OperatorAct.Stage>()] }),
         OfRollouts(Mishap.Mistakes, rollout => rollout.WrongPerMillion > 0,
@@ -38,7 +38,7 @@ internal static class Mishaps
             upgrade => upgrade with { Operators = upgrade.Operators with { Restores = null } }),
         OfUpgrade(Mishap.Bugs, upgrade => upgrade.Images.Any(image => image.Bugs is not []),
             upgrade => upgrade with { Images = [.. upgrade.Images.Select(image => image with { Bugs = [] })] }),
-        // A rollout that nobody follows is a plan of its own.
+        // A rollout that no node follows is intended, as a control that does not upgrade.
         OfRollouts(Mishap.OutdatedNodes, rollout => rollout.NeverPerMillion is > 0 and < AllPerMillion,
             rollout => rollout with { NeverPerMillion = 0 }),
         OfDeviants(Mishap.EarlyNodes, IsEarly),
@@ -118,11 +118,20 @@ internal static class Mishaps
 
     /// <summary>Whether a node is restarted at one height before the version boundary, with the software for after it.
     /// Verifiers' regular restarts may begin before it too, but they are spread over a window.</summary>
-    private static bool IsEarly(RunSpec spec, int node) => spec.Upgrade is { Strategy: HeightCoordinatedUpgrade } hcu
-        && hcu.Rollouts.Any(rollout => rollout is { Restarts: true, AddsSwapDelay: false, Waves: [], Procedure: null }
-            && rollout.Pace == Pace.AtOnce && rollout.Nodes.Contains(node)
-            && (spec.Protocol?.Governance ?? []).Any(act => act.Call is ContractCall.SetBoundary { Boundary: var limit }
-                && rollout.NotBefore < limit.Height && hcu.Images[rollout.Image].Meets(limit.Version)));
+    private static bool IsEarly(RunSpec spec, int node)
+    {
+        if (spec.Upgrade is not { Strategy: HeightCoordinatedUpgrade } hcu) return false;
+        return hcu.Rollouts.Any(
+            rollout => RestartsAtOnce(rollout) && rollout.Nodes.Contains(node) && PrecedesItsBoundary(rollout));
 
+        static bool RestartsAtOnce(Rollout rollout) => rollout.Pace == Pace.AtOnce
+            && rollout is { Restarts: true, AddsSwapDelay: false, Waves: [], Procedure: null };
+
+        bool PrecedesItsBoundary(Rollout rollout) => (spec.Protocol?.Governance ?? []).Any(act =>
+            act.Call is ContractCall.SetBoundary { Boundary: var limit }
+            && rollout.NotBefore < limit.Height && hcu.Images[rollout.Image].Meets(limit.Version));
+    }
+
+    /// <summary>How to detect one kind of mishap in a run's inputs, and how to remove it.</summary>
     private sealed record Rule(Mishap Kind, Predicate<RunSpec> IsIn, Func<RunSpec, RunSpec> Remove);
 }

@@ -12,7 +12,7 @@ internal sealed record NodeGroup(string Name, Pick Pick, bool IsRandom)
     public IEnumerable<int> Members => Pick.Ranked.Take(Pick.Count);
 }
 
-/// <summary>Draws the groups of a run, before any other selector.</summary>
+/// <summary>Draws the groups of a run, before any other selector. A group is a named node selector: one use defines its nodes, and the others refer to it by name.</summary>
 /// <remarks>A group's random stream has its name, so all sets of a seed share it, and a larger group includes a smaller
 /// one.</remarks>
 internal sealed class NodeGroups
@@ -52,14 +52,16 @@ internal sealed class NodeGroups
     private static IEnumerable<WrittenSelector> GroupSelectors(Scenario scenario) =>
         Selectors.In(scenario).Where(selector => selector.Group is not null);
 
+    /// <summary>The use that defines a group: the one with a count or share, or else the one with a filter.</summary>
     private WrittenSelector FindDefinition(WrittenSelector[] uses)
     {
         YamlScalar name = uses[0].Group!;
         if (scenario.Nodes.Any(node => Suggestions.IsSame(node.Name, name.Text)))
             throw name.At.Error($"'{name.Text}' is the name of a node; give the group another");
         bool isRandom = uses.Any(selector => selector.HasSize);
-        return uses.Where(selector => isRandom ? selector.HasSize : selector.HasFilter)
-            .DistinctBy(selector => selector.Content).ToArray() switch
+        WrittenSelector[] definitions = [.. uses.Where(selector => isRandom ? selector.HasSize : selector.HasFilter)
+            .DistinctBy(selector => selector.Content)];
+        return definitions switch
         {
             [] => throw Undefined(name),
             [var only] => only,
@@ -86,6 +88,7 @@ internal sealed class NodeGroups
         HashSet<int> avoided = isOfOneSeed ? [.. FindConflicting(name).Where(IsKnown).SelectMany(MembersOf)] : [];
         bool isRandom = !pick.IsFixed || next.Cluster is not null
             || next.Except.Any(other => selection.FindGroup(other) is { IsRandom: true });
+        // Nodes that would conflict with another entry of the plan are ranked last.
         drawn.Add(new NodeGroup(name, pick with { Ranked = [.. pick.Ranked.OrderBy(avoided.Contains)] }, isRandom));
         pending.Remove(next);
     }
@@ -109,7 +112,7 @@ internal sealed class NodeGroups
     private bool IsKnown(WrittenSelector selector) =>
         (selector.Group is { } name ? !IsWaiting(name) : !selector.HasSize) && !AwaitsGroup(selector);
 
-    private int[] MembersOf(WrittenSelector selector) => selection.Resolve(selector, "").Members.ToArray();
+    private int[] MembersOf(WrittenSelector selector) => selection.Resolve(selector, purpose: "").Members.ToArray();
 
     /// <summary>The selectors with which a group should share no node, as that could make the plan invalid.</summary>
     private IEnumerable<WrittenSelector> FindConflicting(string group)
@@ -130,6 +133,7 @@ internal sealed class NodeGroups
                     Operator: null, Count: null, SharePerMillion: null)),
         ];
 
+        // The selectors of the entries that clash with an entry that uses the group.
         IEnumerable<WrittenSelector> Among<T>(IEnumerable<T> all, Func<T, WrittenSelector?> selector,
             Func<T, T, bool> clash) =>
             all.Where(item => selector(item)?.Group?.Text == group)

@@ -23,9 +23,9 @@ internal static class OutageCost
     public static double Bytes(PlannedRun run)
     {
         if (run.Spec.Upgrade?.Runbook is not { } runbook) return BytesWithoutOutage;
-        SimDuration outage = runbook.Alert.For
-            + ((runbook.Fix ?? runbook.PreviousFix) is null ? SimDuration.Zero : runbook.FixAfter)
-            + new SimDuration(runbook.Alert.Diagnosis.Body[Quantiles.Bins * 99 / 100]);
+        bool hasBugToFix = (runbook.Fix ?? runbook.PreviousFix) is not null;
+        SimDuration p99Diagnosis = new(runbook.Alert.Diagnosis.Body[Quantiles.Bins * 99 / 100]);
+        SimDuration outage = runbook.Alert.For + (hasBugToFix ? runbook.FixAfter : SimDuration.Zero) + p99Diagnosis;
         return BytesWithoutOutage + Headroom * ViewsIn(run, outage.TotalSeconds)
             * (SharedBytes + run.Spec.Nodes.Sum(node => BytesPerBlock(node.Role)));
     }
@@ -34,6 +34,11 @@ internal static class OutageCost
         Math.Min(seconds, Runbook.LongestExtension.TotalSeconds) / run.Set.Epoch.TargetView.TotalSeconds;
 
     /// <summary>What a node keeps for each unsealed block, from a heap profile at mainnet's load.</summary>
-    private static double BytesPerBlock(Role role) =>
-        role is Role.Consensus ? 800 : role is Role.Execution ? 400 : role is Role.Verification ? 200 : 0;
+    private static double BytesPerBlock(Role role) => role switch
+    {
+        Role.Consensus => 800,
+        Role.Execution => 400,
+        Role.Verification => 200,
+        _ => 0,
+    };
 }

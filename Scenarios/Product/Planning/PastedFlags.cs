@@ -5,8 +5,7 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Turns the flow-go flags that a user pasted from a real node (<see cref="RoleFlag"/>) into scenario keys.
 /// Each key is written into the profile, scenario or set that has the flag.</summary>
-/// <remarks>A real node's flags need not fit a scaled-down network. A flag whose key would be refused is therefore left
-/// out, and the error becomes a warning.</remarks>
+/// <remarks>A real node's flags need not fit a scaled-down network. So the scenario is first resolved with all flags, and if that fails, they are added one by one. A flag whose key is refused is left out, and the error becomes a warning. A key that the user wrote takes precedence over its flag.</remarks>
 internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<WrittenScenario, Scenario> resolve)
 {
     /// <summary>Indexes into <see cref="layers"/>. The sets begin at the third.</summary>
@@ -56,8 +55,13 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         from entry in Flags.OfRoles(FlagsIn(layer.Index))
         select new Pasted(layer.Index, entry.Flag, entry.Flag.ValueOf(entry.Value));
 
-    private YamlNode? FindWrittenKey(Pasted flag) => flag.Path.Aggregate((YamlNode?)layers[flag.Layer],
-        (node, key) => (node as YamlMapping)?.Find(key)) is { SaysNothing: false } value ? value : null;
+    /// <summary>The value that a flag's layer already gives the flag's key; null for none.</summary>
+    private YamlNode? FindWrittenKey(Pasted flag)
+    {
+        YamlNode? value = layers[flag.Layer];
+        foreach (string key in flag.Path) value = (value as YamlMapping)?.Find(key);
+        return value is { SaysNothing: false } ? value : null;
+    }
 
     /// <summary>Whether epochs are prepared on chain. Writing a key must not turn that on.</summary>
     private bool HasProtocol(int layer) => text.Study is not null
@@ -103,8 +107,9 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     /// <summary>Restricts a flag of the profile or scenario to the sets that it fits; null if it fits none.</summary>
     private Pasted? RestrictToFittingSets(Pasted flag, List<Pasted> applied)
     {
-        if (flag is not { Layer: < FirstSetLayer, Flag: { Section: ["pipeline", ..], Field.Default: not null } }
-            || text.Sets.Count is 1 or > MaxTriedSets) return null;
+        bool isSharedPipelineFlag =
+            flag is { Layer: < FirstSetLayer, Flag: { Section: ["pipeline", ..], Field.Default: not null } };
+        if (!isSharedPipelineFlag || text.Sets.Count is 1 or > MaxTriedSets) return null;
         flag = flag with { Except = [.. text.Sets.Select(set => set.Name)] };
         foreach (WrittenSet set in text.Sets)
         {
@@ -116,11 +121,12 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     }
 
     /// <summary>Gives a set the profile's or default value, if a flag does not fit it.</summary>
-    private WrittenSet Exempt(WrittenSet set, Pasted flag) => !flag.Except.Contains(set.Name)
-        ? set
-        : set.With(Overrides.Merged(Yaml.Mapping().Put(
-            FindWrittenKey(flag with { Layer = ProfileLayer }) ?? Yaml.Word(flag.Flag.Field.Default!), flag.Path),
-                set.Sections));
+    private WrittenSet Exempt(WrittenSet set, Pasted flag)
+    {
+        if (!flag.Except.Contains(set.Name)) return set;
+        YamlNode value = FindWrittenKey(flag with { Layer = ProfileLayer }) ?? Yaml.Word(flag.Flag.Field.Default!);
+        return set.With(Overrides.Merged(Yaml.Mapping().Put(value, flag.Path), set.Sections));
+    }
 
     private Scenario? TryResolve(List<Pasted> flags, out string why)
     {
@@ -182,7 +188,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         /// <summary>The sets that it does not fit.</summary>
         public string[] Except { get; init; } = [];
 
-        /// <summary>A set has its parameters at the top level.</summary>
+        /// <summary>The path of the flag's key in its layer. Only a set has <c>sync</c> outside <c>parameters</c>.</summary>
         public string[] Path => Layer < FirstSetLayer && Flag.Section is ["sync"]
             ? [ModelFormat.Parameters.Key, .. Flag.Section, Flag.Field.Key]
             : [.. Flag.Section, Flag.Field.Key];

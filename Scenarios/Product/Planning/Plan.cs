@@ -44,7 +44,7 @@ public sealed record PlannedRun
     /// <summary>The run's cache key. Planned runs with the same id are simulated once.</summary>
     internal string Id => hashes.Value.Id;
 
-    /// <summary>The hash of the run's inputs, then that hash as older releases computed it.</summary>
+    /// <summary>The hash of the run's inputs, and then that hash as older releases computed it, to find their stored runs.</summary>
     internal IEnumerable<string> InputHashesOfAllReleases
     {
         get
@@ -214,15 +214,21 @@ public static class Plan
             ImageParameters = SettingParameters.OfImages(scenario.Upgrade, set.Parameters),
             ImageProcessing = ImageCosts.OfImages(scenario.Upgrade, scenario.Processing),
             AgreedParameters = SettingParameters.OfGovernance(scenario.Protocol, set.Parameters),
-            Stop = (scenario.DivergenceWindow?.Overtime ?? scenario.DivergenceWindow)?.LastHeight is { } last
-                ? set.Timeline.Stop with { Awaited = new AwaitedBlocks(new Height(last), DivergenceWindow.FollowUp) }
-                : set.Timeline.Stop,
+            Stop = StopOf(scenario, set),
             LinkFaults = resolved.LinkFaults,
             NodeFaults = resolved.NodeFaults,
             Outages = resolved.Outages,
             Liars = resolved.Liars,
             LiveChanges = resolved.LiveChanges,
         });
+
+    /// <summary>A set's stop condition. With a last height in the divergence window, the run also awaits that block.</summary>
+    private static StopCondition StopOf(Scenario scenario, ParameterSet set)
+    {
+        DivergenceWindow? window = scenario.DivergenceWindow?.Overtime ?? scenario.DivergenceWindow;
+        if (window?.LastHeight is not { } last) return set.Timeline.Stop;
+        return set.Timeline.Stop with { Awaited = new AwaitedBlocks(new Height(last), DivergenceWindow.FollowUp) };
+    }
 
     /// <summary>Leaves <c>access-failover</c> out of the ID of a run in which no call can change its access node.
     /// </summary>
@@ -274,7 +280,7 @@ internal sealed record Selection(string? Scenario, string? Set, ulong? Seed)
         return Keep(matching, "--seed", seed, run => run.Spec.Seed.ToString(CultureInfo.InvariantCulture));
     }
 
-    /// <summary>A study's arm can be selected by its set's name, and otherwise goes by its label.</summary>
+    /// <summary>The name that <c>--set</c> is compared with. A study's arm matches by its set's name or by its label.</summary>
     private string NameOfSet(PlannedRun run) => run.Set.Name == Set ? Set
         : run.Scenario.Arms.FirstOrDefault(arm => arm.Set == run.Set.Name)?.Label ?? run.Set.Name;
 

@@ -33,6 +33,7 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
         return named.Any(metric => metric.IsWindowMetric) ? DecideForWindowMetrics() : AnswerSubject.Metrics;
     }
 
+    /// <summary>The subject if metrics of the divergence window decide. The default sets of metrics tell which kind of study it is.</summary>
     private AnswerSubject DecideForWindowMetrics()
     {
         HashSet<string> primary = new(scenario.Criteria.Decides);
@@ -47,6 +48,7 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
         return scenario.Sets.Count == 1 && Runs.Any(ChangesResults) ? AnswerSubject.Risk : AnswerSubject.Price;
     }
 
+    /// <summary>The subject of a scripted upgrade that names no metric.</summary>
     private AnswerSubject DecideForScript()
     {
         if (Runs.Any(CanDiverge)) return AnswerSubject.Risk;
@@ -71,5 +73,6 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
 
     /// <summary>For each of a run's roles that computes results, why it cannot diverge; null if it can.</summary>
     private static IEnumerable<StructuralZero?> Zeros(RunSpec run) => run.Nodes.Select(node => node.Role)
-        .Intersect([Role.Execution, Role.Verification]).Select(role => StructuralZeros.Find([run], role, null, null));
+        .Intersect([Role.Execution, Role.Verification])
+        .Select(role => StructuralZeros.Find([run], role, kind: null, group: null));
 }

@@ -51,10 +51,10 @@ internal record PlannedUpgrade(
             if (Scenario.Protocol is not { } protocol) return null;
             if (Spec.Images.Any(image => !image.Protocol.Reads(protocol.Spec.Version))) return SimTime.Zero;
             if (Spec.Strategy.Readiness is not null) return SimTime.Zero;
-            return Governance.Where(act => HasStops || act.Call is not ContractCall.SetBoundary)
-                .Min(act => act.NewSoftwareFrom) is { } first
-                ? Scenario.Sets.Min(set => PlannedLength.TimeOf(first, set))
-                : null;
+            // A version boundary counts only if it stops some node.
+            ulong? firstHeightOrView = Governance.Where(act => HasStops || act.Call is not ContractCall.SetBoundary)
+                .Min(act => act.NewSoftwareFrom);
+            return firstHeightOrView is { } first ? Scenario.Sets.Min(set => PlannedLength.TimeOf(first, set)) : null;
         }
     }
 }

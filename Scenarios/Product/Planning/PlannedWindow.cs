@@ -7,9 +7,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>
-/// A scenario's observation window for divergence: explicit in the file, or derived from the planned upgrade steps.
-/// </summary>
+/// <summary>A scenario's observation window for divergence: explicit in the file, or derived from the planned upgrade steps. Each step, such as a rollout, an operator action or an activation, gets a pessimistic period, with 99th percentiles for all random delays. The window spans them all.</summary>
 /// <remarks>The window is the same for all sets, and independent of run duration and outcomes.</remarks>
 internal static class PlannedWindow
 {
@@ -57,7 +55,7 @@ internal static class PlannedWindow
     /// </summary>
     public static SimTime EndOfRollouts(PlannedRun run) => EndOfRollouts(run, _ => true);
 
-    /// <summary>The same for some of the rollouts.</summary>
+    /// <summary>When the last of the included rollouts ends.</summary>
     public static SimTime EndOfRollouts(PlannedRun run, Func<Rollout, bool> isIncluded)
     {
         SimTime last = SimTime.Zero, previous = SimTime.Zero;
@@ -143,13 +141,15 @@ internal static class PlannedWindow
         // A node with a new disk loads its state and then catches up, which takes up to a quarter as long again.
         SimDuration reload = spec.Pipeline is null || OldPlanning.RestoresWithoutLoading ? load
             : spec.LongestLoad(P99Draw, StateReload.NewDisk).Times(5, 4);
+        // If some nodes begin with another image or with a bug, the start of the run is a step too.
         if (upgrade.Initial.Any(image => image != 0) || upgrade.Images[0].Bugs.Count > 0)
             yield return new Window(SimTime.Zero, SimTime.Zero + load);
         foreach (Rollout rollout in upgrade.Rollouts)
         {
-            yield return new Window(rollout.From - rollout.Lead, rollout.From + (AllowsForWaits(rollout)
+            SimDuration length = AllowsForWaits(rollout)
                 ? LengthWithWaits(rollout, spec)
-                : LengthOf(rollout, spec) + Load(rollout.Nodes)));
+                : LengthOf(rollout, spec) + Load(rollout.Nodes);
+            yield return new Window(rollout.From - rollout.Lead, rollout.From + length);
             if (rollout is { Procedure: not null, NotBefore.Value: var height })
                 yield return new Window(rollout.From, LateTimeOf(height, run) + LengthOf(rollout, spec));
         }
@@ -171,10 +171,11 @@ internal static class PlannedWindow
 
         if (operators.Restarts is { Lasting: { } offline } restarts)
         {
-            // The last outage that can span the upgrade, the catching up, and the swap at the height.
+            // The last outage that can span the upgrade, a quarter of it to catch up, and the swap at the height.
             SimTime upgraded = restarts.UpgradeHeight is { Value: var height } ? LateTimeOf(height, run)
                 : SimTime.Max(restarts.UpgradeTime, ActivationOf(run));
-            SimTime back = restarts.MeanUptime is null ? upgraded : upgraded + offline;
+            bool isOncePerUpgrade = restarts.MeanUptime is null;
+            SimTime back = isOncePerUpgrade ? upgraded : upgraded + offline;
             yield return new Window(upgraded, back + offline.Times(1, 4) + load + swap);
         }
 
@@ -203,16 +204,21 @@ internal static class PlannedWindow
         foreach (int epoch in spec.Nodes.Select(node => node.FirstEpoch).Where(epoch => epoch > 0).Distinct())
             yield return Joining(epoch, run, OldPlanning.IgnoresFirstEpochLength);
 
-        SimDuration Load(NodeSet nodes, bool hasNewDisk = false) =>
-            !nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution) ? SimDuration.Zero
-            : hasNewDisk ? reload
-            : load;
+        // Only execution nodes have a state to load.
+        SimDuration Load(NodeSet nodes, bool hasNewDisk = false)
+        {
+            if (!nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution)) return SimDuration.Zero;
+            return hasNewDisk ? reload : load;
+        }
     }
 
     /// <summary>When late operators are planned to return.</summary>
-    public static SimTime ReturnOf(Upgrades.Lateness late, PlannedRun run) =>
-        ((late.AfterHeight?.Value ?? late.AfterView?.Value) is { } view ? PlannedLength.TimeOf(view, run.Set)
-            : late.After) + late.By;
+    public static SimTime ReturnOf(Upgrades.Lateness late, PlannedRun run)
+    {
+        ulong? heightOrView = late.AfterHeight?.Value ?? late.AfterView?.Value;
+        SimTime start = heightOrView is { } view ? PlannedLength.TimeOf(view, run.Set) : late.After;
+        return start + late.By;
+    }
 
     /// <summary>The planned activation heights or views.</summary>
     private static IEnumerable<ulong> Activations(PlannedRun run) =>
@@ -238,6 +244,7 @@ internal static class PlannedWindow
             ignoresFirstLength ? number * run.Set.Epoch.Views : run.Set.Epoch.FirstViewOf(number);
     }
 
+    /// <summary>The time allowed for a user's procedure, or else the waves' longest length over the reference seeds.</summary>
     private static SimDuration LengthOf(Rollout rollout, RunSpec spec)
     {
         if (rollout.Procedure is not null) return rollout.Pace.Everybody!.Value;
@@ -279,12 +286,15 @@ internal static class PlannedWindow
         int waves = int.Max(1, rollout.Waves.Count);
         if (rollout.MaxOfflinePerMillion is not { } limit) return waves;
         NodeSpec[] nodes = [.. rollout.Nodes.Members.ToArray().Select(node => spec.Nodes[node])];
-        return waves - 1 + nodes.Where(node => node.Weight > 0).GroupBy(node => node.Role).Select(role =>
+        return waves - 1 + nodes.Where(node => node.Weight > 0).GroupBy(node => node.Role)
+            .Select(BatchesOfRole).DefaultIfEmpty(1).Max();
+
+        int BatchesOfRole(IEnumerable<NodeSpec> role)
         {
             NodeSpec heaviest = role.MaxBy(node => node.Weight)!;
             int atOnce = (int)(OfflineLimit.WeightOf(heaviest, spec.Nodes, limit) / heaviest.Weight);
             return (role.Count() + atOnce - 1) / atOnce;
-        }).DefaultIfEmpty(1).Max();
+        }
     }
 
     /// <summary>The most execution nodes of a rollout that load their state one after another.</summary>

@@ -5,7 +5,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Merges a profile with a scenario's overrides.</summary>
+/// <summary>Merges a profile with a scenario's overrides. Each is a layer, a YAML mapping whose keys override those of the layers below. Callers may add higher layers, such as a set's.</summary>
 /// <param name="overrides">In ascending precedence: the scenario's keys and its variant's changes.</param>
 internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, IReadOnlyList<YamlMapping> overrides)
 {
@@ -35,6 +35,7 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     public WrittenPipeline? PipelineFor(IEnumerable<NodeSpec> nodes, bool isNeeded)
     {
         static bool HasPipeline(YamlMapping layer) => layer.Find(ModelFormat.Pipeline.Key) is not null;
+        // The layers before the scenario's are variants of the profile, whose pipeline does not count as written.
         bool isWritten = overrides.SkipWhile(layer => !ReferenceEquals(layer, scenario.Model)).Any(HasPipeline);
         if (!isNeeded && !isWritten && nodes.All(node => node.Role == Role.Consensus)) return null;
         return overrides.Append(profile.Model).Any(HasPipeline)
@@ -89,9 +90,13 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
 
     private IEnumerable<YamlNode?> OverridesOf(Field field) => overrides.Select(layer => layer.Find(field.Key));
 
-    public Parameters Parameters(YamlMapping set, SimDuration targetView) => ParameterFormat.Section.Read(
-        RelativeDuration.In((YamlMapping)Layers.Merged(ParameterFormat.Section, scenario.At,
-            [ExpandFlags(profile.Model), .. overrides.Select(ExpandFlags), set]), targetView));
+    /// <summary>A set's consensus parameters over all layers, with relative durations resolved.</summary>
+    public Parameters Parameters(YamlMapping set, SimDuration targetView)
+    {
+        var merged = (YamlMapping)Layers.Merged(ParameterFormat.Section, scenario.At,
+            [ExpandFlags(profile.Model), .. overrides.Select(ExpandFlags), set]);
+        return ParameterFormat.Section.Read(RelativeDuration.In(merged, targetView));
+    }
 
     private static YamlMapping? ExpandFlags(YamlMapping layer) =>
         layer.Find(ModelFormat.Parameters.Key) is YamlMapping written ? Flags.Expand(written) : null;

@@ -15,7 +15,7 @@ internal sealed record Pick(IReadOnlyList<int> Ranked, int Count)
 /// Among mutually exclusive entries this is bipartite matching by augmenting paths, so success does not depend on the
 /// draws.
 /// </remarks>
-/// <param name="picks">The entries.</param>
+/// <param name="picks">The candidates of each plan entry, such as a crash or a rollout. Entries are known by their index.</param>
 /// <param name="excludes">Whether two entries must not share a node.</param>
 internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool> excludes)
 {
@@ -35,9 +35,11 @@ internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool
         foreach (int entry in Enumerable.Range(0, picks.Count).Where(entry => !picks[entry].IsFixed))
         {
             int[] first = [.. order[entry].Take(picks[entry].Count)];
-            if (IsUnfit(entry, first) || first.Any(node => Holders(entry, node, excludes).Length > 0 || IsUsed(node)))
-                order[entry] = [.. order[entry].OrderBy(node => IsUnfit(entry, [node])).ThenBy(IsUsed)];
-            else taken[entry].UnionWith(first);
+            bool isFirstChoiceBlocked = IsUnfit(entry, first)
+                || first.Any(node => Holders(entry, node, excludes).Length > 0 || IsUsed(node));
+            if (!isFirstChoiceBlocked) taken[entry].UnionWith(first);
+            // Otherwise try the unfit and the avoided nodes last.
+            else order[entry] = [.. order[entry].OrderBy(node => IsUnfit(entry, [node])).ThenBy(IsUsed)];
             while (taken[entry].Count < picks[entry].Count)
             {
                 if (!TryAdd(entry, [])) throw tooFew(entry);
@@ -49,6 +51,7 @@ internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool
         return taken;
     }
 
+    /// <summary>Gives an entry one more node: a free one, or else one of another entry that can get a replacement.</summary>
     private bool TryAdd(int entry, HashSet<int> visited)
     {
         foreach (int node in order[entry])
@@ -71,6 +74,7 @@ internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool
         return false;
     }
 
+    /// <summary>The other entries that have a node, and conflict with this entry.</summary>
     private int[] Holders(int entry, int node, Func<int, int, bool> matters) => [.. Enumerable.Range(0, picks.Count)
         .Where(other => other != entry && taken[other].Contains(node) && matters(entry, other))];
 }

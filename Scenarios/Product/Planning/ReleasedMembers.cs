@@ -10,15 +10,10 @@ namespace FlowSim.Scenarios.Planning;
 /// </remarks>
 internal static class ReleasedMembers
 {
-    /// <summary>
-    /// The C# members, as <c>Type.Member</c>, that FlowSim release f6adba19 included in a run's hash even at their
-    /// default value.
-    /// </summary>
+    /// <summary>The members, as <c>Type.Member</c>, of the third release (0.1.0 at commit f6adba19).</summary>
     public static readonly IReadOnlySet<string> Third = Parse(OfThird);
 
-    /// <summary>
-    /// The C# members, as <c>Type.Member</c>, that FlowSim 0.2.0 included in a run's hash even at their default value.
-    /// </summary>
+    /// <summary>The members of release 0.2.0, which all later releases hash too.</summary>
     public static readonly IReadOnlySet<string> Fourth = Parse($"{OfThird} {AddedByFourth}");
 
     private const string AddedByFourth = """

@@ -12,9 +12,8 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class ResolvedSwitches(
     PipelineSpec shared, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<(NodeSet Nodes, YamlMapping Switches)> entries)
 {
-    /// <summary>The settings that differ from the run's.</summary>
-    /// <param name="isOfOneSeed">If false, a random entry has all its candidates and hides the earlier entries. So the
-    /// settings without it are listed too, last.</param>
+    /// <summary>The nodes whose pipeline settings differ from the run's, under each image.</summary>
+    /// <param name="isOfOneSeed">False without a seed. A random entry then covers all its candidates, and would hide the earlier entries. So the settings under each shorter list of entries follow too.</param>
     /// <exception cref="ScenarioException">A node's switches contradict each other.</exception>
     public NodeSwitches[] Under(IReadOnlyList<WrittenImage> images, bool isOfOneSeed)
     {
@@ -29,8 +28,10 @@ internal sealed class ResolvedSwitches(
     private IEnumerable<NodeSwitches> Resolve(WrittenImage? image, int count)
     {
         IEnumerable<int> EntriesOf(int node) => Enumerable.Range(0, count).Where(i => entries[i].Nodes.Contains(node));
-        foreach (IEnumerable<int> alike in Enumerable.Range(0, nodes.Count).GroupBy(node =>
-            (nodes[node].Role, shared.EmergencySealers?.Contains(node), string.Join(' ', EntriesOf(node)))))
+        // Nodes have the same settings if they share their role, their emergency sealing and their entries.
+        var groups = Enumerable.Range(0, nodes.Count).GroupBy(node =>
+            (nodes[node].Role, shared.EmergencySealers?.Contains(node), string.Join(' ', EntriesOf(node))));
+        foreach (IEnumerable<int> alike in groups)
         {
             int first = alike.First();
             YamlMapping[] layers = [.. EntriesOf(first).Select(i => entries[i].Switches)];

@@ -8,8 +8,6 @@ namespace FlowSim.Scenarios.Planning;
 /// <remarks>Random picks avoid collisions. Picks that still violate a rule, such as a rollout whose nodes all have its
 /// image already, are redrawn, so that a file is valid for all seeds or for none.</remarks>
 /// <param name="text">The <c>upgrade</c> section.</param>
-/// <param name="nodes">The population.</param>
-/// <param name="selection">Resolves node selectors.</param>
 /// <param name="isOfOneSeed">Whether a seed is known; only then can random selectors be checked for overlap.</param>
 internal sealed class ResolvedUpgrade(
     Scenario scenario, WrittenUpgrade text, IReadOnlyList<NodeSpec> nodes, NodeSelection selection, bool isOfOneSeed)
@@ -88,17 +86,19 @@ internal sealed class ResolvedUpgrade(
     }
 
     /// <summary>The images, with the nodes of their bugs. Bugs with the same name draw the same nodes.</summary>
-    private IReadOnlyList<Image> Images() =>
-        !text.ImageTexts.SelectMany(image => image.Bugs).Any(bug => bug.Conditions?.Selector is not null) ? text.Images
-        : [.. text.Images.Zip(text.ImageTexts, (image, written) => image with
-        {
-            Bugs = [.. image.Bugs.Zip(written.Bugs, ResolveBug)],
-        })];
-
-    private Bug ResolveBug(Bug bug, WrittenBug written)
+    private IReadOnlyList<Image> Images()
     {
-        if (written.Conditions?.Selector is not { } selector) return bug;
-        Pick pick = selection.Ranked(selector, $"choice of nodes: bug {written.Name.Text}",
+        bool selectsNodes =
+            text.ImageTexts.SelectMany(image => image.Bugs).Any(bug => bug.Conditions?.Selector is not null);
+        if (!selectsNodes) return text.Images;
+        return [.. text.Images.Zip(text.ImageTexts,
+            (image, writtenImage) => image with { Bugs = [.. image.Bugs.Zip(writtenImage.Bugs, ResolveBug)] })];
+    }
+
+    private Bug ResolveBug(Bug bug, WrittenBug writtenBug)
+    {
+        if (writtenBug.Conditions?.Selector is not { } selector) return bug;
+        Pick pick = selection.Ranked(selector, $"choice of nodes: bug {writtenBug.Name.Text}",
             node => node.Role is not (Role.Consensus or Role.Collection),
             " that executes; choose execution, verification or access nodes");
         if (pick.Ranked.All(node => nodes[node].Role is Role.Verification) && bug.Conditions!.When is ProcessAge.Warm)
@@ -110,7 +110,7 @@ internal sealed class ResolvedUpgrade(
         return bug with { Conditions = bug.Conditions! with { Nodes = SetOf(pick.Ranked.Take(pick.Count)) } };
     }
 
-    /// <inheritdoc cref="ResolvedScenario.Pipeline"/>
+    /// <summary>The run's pipeline, with each node's switches; null without one.</summary>
     internal Specs.PipelineSpec? Pipeline { get; init; }
 
     private bool RunsScripts => Pipeline is { Workload.ScriptsPerMillion: > 0 }
@@ -155,7 +155,8 @@ internal sealed class ResolvedUpgrade(
         Pick pick = PickOf(entry.Nodes, $"mistake {entry.Kind}");
         if (!entry.Nodes.IsDrawn || FindSourceNode(entry) is not { } from) return pick;
         int[] others = [.. pick.Ranked.Where(node => node != from)];
-        return others.Length < selection.Ranked(entry.Nodes, "").Count ? pick : pick with { Ranked = others };
+        bool leavesTooFew = others.Length < selection.Ranked(entry.Nodes, purpose: "").Count;
+        return leavesTooFew ? pick : pick with { Ranked = others };
     }
 
     private RestoreRate? RestoresOf(WrittenRestores? entry)
@@ -191,10 +192,14 @@ internal sealed class ResolvedUpgrade(
     private NodeSet ChooseStepNodes(WrittenRecoveryStep step) => SetOf(Choose(step.Nodes, "recovery").Members.ToArray()
         .Where(node => step.Role is null || nodes[node].Role == step.Role));
 
-    private int? FindSourceNode(WrittenAct entry) => entry.From is { } name
-        ? selection.Resolve(new WrittenSelector(name.At, [name], Role: null, Region: null, Operator: null, Count: null,
-            SharePerMillion: null), "").Members[0]
-        : null;
+    /// <summary>The node whose disk an action clones; null for other actions.</summary>
+    private int? FindSourceNode(WrittenAct entry)
+    {
+        if (entry.From is not { } name) return null;
+        WrittenSelector byName =
+            new(name.At, [name], Role: null, Region: null, Operator: null, Count: null, SharePerMillion: null);
+        return selection.Resolve(byName, purpose: "").Members[0];
+    }
 
     private NodeSet Choose(WrittenSelector? selector, string what)
     {

@@ -70,8 +70,8 @@ internal static class RunLimits
     /// <param name="memory">Bytes available; null for what this process may use.</param>
     public static void ValidateWhole(string file, long runs, Selection reported, long? memory = null)
     {
-        if (reported is { HasAllScenarios: true, Set: null, Seed: null, FirstSeeds: null })
-            Validate(file, runs, "runs", ReportedBytes, memory ?? Memory, ReportFix);
+        bool reportsAllRuns = reported is { HasAllScenarios: true, Set: null, Seed: null, FirstSeeds: null };
+        if (reportsAllRuns) Validate(file, runs, "runs", ReportedBytes, memory ?? Memory, ReportFix);
         Validate(file, runs, "runs", PlannedBytes, memory ?? Memory, PlanFix);
     }
 
@@ -85,8 +85,10 @@ internal static class RunLimits
             if (group.Key is not { Map: null, Grid: null } scenario) continue;
             long sets = group.DistinctBy(run => run.Set.Name).Count();
             int ranked = scenario.Criteria.Deciding.Decides.Count;
-            long rankings = (scenario.Limits.Count > 0 ? ranked : scenario.Criteria.Decides.Count)
-                + (scenario.Variant is null ? (long)ranked * scenario.Conditions.Count : 0);
+            // There is one ranking per metric in the base case, and again under each condition.
+            long baseRankings = scenario.Limits.Count > 0 ? ranked : scenario.Criteria.Decides.Count;
+            long conditionRankings = scenario.Variant is null ? (long)ranked * scenario.Conditions.Count : 0;
+            long rankings = baseRankings + conditionRankings;
             Validate(scenario.Name, rankings * sets * (sets - 1) / 2, Invariant($"comparisons of its {sets:N0} sets"),
                 scenario.Criteria.VariesNodeCounts ? PairBytes / 2 : PairBytes, memory ?? Memory,
                 "'decides', 'limits' and 'conditions' compare every two sets, so sweep fewer values or leave them out");
@@ -118,10 +120,11 @@ internal static class RunLimits
     public static void ValidateReport(ScenarioFile file, Selection selection, long? memory = null)
     {
         Checked(file);
-        long runs = file.Scenarios.Where(scenario => selection.MayMatch(scenario)
-                || selection.Scenario == scenario.NameInFile)
-            .Sum(scenario => (selection.Set is null ? scenario.Sets.Count : 1L)
-                * Math.Min(scenario.Seeds.Count, selection.Seed is null ? selection.FirstSeeds ?? MaxRuns : 1));
+        int maxSeeds = selection.Seed is null ? selection.FirstSeeds ?? MaxRuns : 1;
+        long runs = file.Scenarios
+            .Where(scenario => selection.MayMatch(scenario) || selection.Scenario == scenario.NameInFile)
+            .Sum(scenario =>
+                (selection.Set is null ? scenario.Sets.Count : 1L) * Math.Min(scenario.Seeds.Count, maxSeeds));
         Validate(file.Name, runs, "runs", ReportedBytes, memory ?? Memory, ReportFix);
     }
 

@@ -5,7 +5,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Turns a scenario as written into a validated one: merges its layers, and expands its study.</summary>
+/// <summary>Turns a scenario as written into a validated one. It derives a default length, applies pasted flags, expands an upgrade study, merges the profile, variants and sets, and then runs the validation rules.</summary>
 internal sealed class ScenarioResolver(SourceFiles files, int format)
 {
     /// <param name="variantName">The condition or model variant; null for the base case.</param>
@@ -29,7 +29,8 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
     {
         // The layers, from the lowest: the profile, a snapshot, variants of the profile's assumptions, the scenario,
         // and its own variants.
-        WrittenScenario unexpanded = written = written with { State = written.State?.Read(files) };
+        written = written with { State = written.State?.Read(files) };
+        WrittenScenario unexpanded = written;
         SnapshotLayer? snapshot = written.State is { Snapshot: { } saved, At: var position }
             ? new SnapshotLayer(saved, profile, position, written.Model)
             : null;
@@ -40,6 +41,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
         (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = variants.LayersOf(variantName);
         if (written.Study is not null)
             written = StudyExpansion.Expand(written, profile, files, above) with { Seeds = written.Seeds };
+        // The sets as the user wrote them. In a study, each arm has its set, under the arm's name.
         IReadOnlyList<WrittenSet> writtenSets = written.Expanded is { Source: { } source, Arms: var arms }
             ? [.. source.Sets.Zip(arms, (set, arm) => set with { Name = arm.Set })]
             : written.Sets;
@@ -197,10 +199,12 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
         {
             Scenario effective = scenario.In(set);
             PlanRules.Validate((effective, set));
+            // Resolving the node selectors validates them.
             if (SharesNetwork(set)) ResolvedScenario.OfAnySeed(effective);
             else CheckSharedNetwork(effective with { Sets = [set] });
         }
 
+        // Whether a set has the scenario's nodes, protocol, upgrade and faults, which then are validated only once.
         bool SharesNetwork(ParameterSet set) => !NodeGroups.AreIn(scenario.In(set))
             && set is { Protocol: null, Upgrade: null, Population: null, Pipeline: null, InjectedFaults: null };
     }

@@ -6,13 +6,12 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The model variants of a scenario: its conditions and the alternatives to its assumptions.</summary>
-/// <remarks>A variant is named after what it changes: a condition (<c>tenth-away</c>), an assumption
-/// (<c>placement=north-america</c>), or a comma-separated list of these. A scenario in a variant is an ordinary
-/// scenario named <c>NAME@WORLD</c>, which <c>--scenario</c> accepts.</remarks>
+/// <remarks>A variant is named after what it changes: a condition (<c>tenth-away</c>), an assumption (<c>placement=north-america</c>), or a comma-separated list of these. A scenario in a variant is an ordinary scenario named <c>SCENARIO@VARIANT</c>, which <c>--scenario</c> accepts.</remarks>
 internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile)
 {
     private const string NotAssumed = "there is no assumption or alternative";
 
+    /// <summary>The study's inputs that a sensitivity analysis varies, as assumptions; computed on demand.</summary>
     private IReadOnlyList<Assumption>? inputs;
 
     /// <summary>All assumptions; the scenario's override the profile's of the same name.</summary>
@@ -98,11 +97,13 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     private bool IsBelow(ModelVariant variant) =>
         !variant.OverridesSets && profile.Assumed.Any(assumption => assumption.Instead.Contains(variant));
 
+    /// <summary>The variant that one part of a name means: a condition, or for <c>NAME=VALUE</c>, an assumption's alternative, a level of a study's input, or any input with that value.</summary>
     private ModelVariant Variant(VariantPart part, string? variantName)
     {
         SourcePosition? at = scenario.Challenge.FirstOrDefault(challenge => HasName(challenge, variantName))?.At;
-        if (part is not (var name, { } value))
-            return FindByName(part.Name, scenario.Conditions, variant => variant.Name, "there is no condition", at);
+        (string name, string? value) = part;
+        if (value is null)
+            return FindByName(name, scenario.Conditions, variant => variant.Name, "there is no condition", at);
         IReadOnlyList<Assumption> known = Assumed;
         if (Files is not null && !Assumed.Any(candidate => HasName(candidate.Name, name)))
         {

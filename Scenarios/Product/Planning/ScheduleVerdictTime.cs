@@ -50,11 +50,13 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
         && run.Scenario.BoundedMetrics.Any(metric => metric == HealthObserver.Symptoms
             || ScheduleDrift.Has(metric.Name));
 
+    /// <summary>The time at which the drift can be judged: after the last change and the catching up, and then a quiet period.</summary>
     /// <param name="stepsEnd">When the script's last step is over.</param>
     public SimTime Estimate(SimTime stepsEnd)
     {
         SimTime? restarted = EndOfRestarts(stepsEnd);
-        SimTime lastChange = LiveChanges.Append(restarted ?? SimTime.Zero).Max(), caughtUp = SimTime.Zero;
+        SimTime lastChange = LiveChanges.Append(restarted ?? SimTime.Zero).Max();
+        SimTime caughtUp = SimTime.Zero;
         double fastest = FastestViewSeconds();
         // The epoch drifts if cruise control cannot make views shorter than the target, or cannot make them longer.
         bool mayDrift = fastest >= TargetSeconds

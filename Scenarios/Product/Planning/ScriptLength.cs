@@ -8,8 +8,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Derives the default <c>duration</c> of a scripted upgrade from its planned steps. All sets, conditions and
-/// seeds get the same length.</summary>
+/// <summary>Derives the default <c>duration</c> of a script, a scenario with an <c>upgrade</c> and no study, from its planned steps. All sets, conditions and seeds get the same length.</summary>
 internal static class ScriptLength
 {
     /// <summary>Draws the nodes for planning, so that the scenario's seeds cannot change a run's length.</summary>
@@ -28,7 +27,7 @@ internal static class ScriptLength
     public static WrittenScenario Applied(
         WrittenScenario text, string? variant, Func<WrittenScenario, string?, Scenario> resolve)
     {
-        if (text is not { Study: null, Length: (null, null, null) }) return text;
+        if (text is not { Study: null, Length: { Epochs: null, Views: null, Time: null } }) return text;
         PlannedRun[] runs = PlanWithTrialLength(text, trial =>
         [
             .. from name in DefaultVariants(text).Union([variant])
@@ -37,13 +36,15 @@ internal static class ScriptLength
                select run,
         ]);
         DivergenceWindow window = PlannedWindow.Compute(runs);
-        SimTime end = SimTime.Max(window.Until, PlannedWindow.After(runs.SelectMany(OtherEvents).Max()))
-            + runs.Max(run => PlannedWindow.RecoveryTime(run.Spec) + HeightDelay.Estimate(run, text.At));
+        SimTime lastEvent = SimTime.Max(window.Until, PlannedWindow.After(runs.SelectMany(OtherEvents).Max()));
+        SimDuration delay = runs.Max(run => PlannedWindow.RecoveryTime(run.Spec) + HeightDelay.Estimate(run, text.At));
+        SimTime end = lastEvent + delay;
         SimTime judged = ScheduleJudgedAt(runs, end - DivergenceWindow.FollowUp, text.At);
         end = RoundedUp(SimTime.Max(end, text.DivergenceWindow?.ObservedUntil ?? end));
         SimTime settled = runs.Any(NeedsToSettle) ? end + TimeToSettle : end;
         SimDuration length = SimTime.Max(settled, RoundedUp(judged)) - SimTime.Zero;
-        return text with { Length = new(null, null, length), ScriptWindow = window with { Until = end } };
+        RunLength duration = new(Epochs: null, Views: null, length);
+        return text with { Length = duration, ScriptWindow = window with { Until = end } };
     }
 
     /// <summary>The base case, as null, and the variants that always run beside it.</summary>
@@ -100,7 +101,7 @@ internal static class ScriptLength
         {
             try
             {
-                RunLength length = new(null, null, SimDuration.FromSeconds(hours * 3_600));
+                RunLength length = new(Epochs: null, Views: null, SimDuration.FromSeconds(hours * 3_600));
                 return plan(text with { Length = length, Seeds = [ReferenceSeed] });
             }
             catch (ScenarioException wrong) when (wrong.Message != last?.Message)

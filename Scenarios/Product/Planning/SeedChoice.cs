@@ -4,12 +4,12 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>How a command changes the seeds that each scenario of a file lists.</summary>
-/// <param name="Min">See <see cref="ScenarioFile.MinSeeds"/>. It overrides a smaller count.</param>
-/// <param name="More">See <see cref="ScenarioFile.MoreSeeds"/>.</param>
-/// <param name="Count">See <see cref="ScenarioFile.SeedCount"/>.</param>
+/// <param name="Min">The minimum number of seeds. It overrides a smaller <paramref name="Count"/>.</param>
+/// <param name="More">Additional seeds for all scenarios.</param>
+/// <param name="Count">The number of seeds that <c>--seeds</c> gave; null for as many as are listed.</param>
 internal sealed record SeedChoice(int Min, IReadOnlyList<ulong> More, int? Count = null)
 {
-    public static readonly SeedChoice None = new(0, []);
+    public static readonly SeedChoice None = new(Min: 0, More: []);
 
     /// <summary>The first listed seeds, then those after the largest. Excludes <see cref="More"/>.</summary>
     public IReadOnlyList<ulong> Select(IReadOnlyList<ulong> listed)
@@ -19,8 +19,7 @@ internal sealed record SeedChoice(int Min, IReadOnlyList<ulong> More, int? Count
             : [.. listed, .. Enumerable.Range(0, count - listed.Count).Select(Following(listed))];
     }
 
-    /// <summary>Numbers the unlisted seeds that follow the largest listed one, from 0. Beyond the largest possible
-    /// seed, they continue after the small ones.</summary>
+    /// <summary>A function from 0, 1, … to the seeds after the largest listed one. If those run out at 2^64, they continue after the largest listed seed below 2^63.</summary>
     public static Func<int, ulong> Following(IReadOnlyList<ulong> listed)
     {
         (ulong last, ulong small) = (listed.Max(), listed.Where(seed => seed <= long.MaxValue).DefaultIfEmpty().Max());
@@ -36,7 +35,7 @@ internal sealed record SeedChoice(int Min, IReadOnlyList<ulong> More, int? Count
     public static YamlMapping WrittenOut(int count, YamlMapping scenario)
     {
         IReadOnlyList<ulong> seeds =
-            new SeedChoice(0, [], count).Select(SeedsFormat.Shape.Read(scenario.Find("seeds")!));
+            new SeedChoice(Min: 0, More: [], count).Select(SeedsFormat.Shape.Read(scenario.Find("seeds")!));
         bool isRange = seeds.Index().All(entry => entry.Item == (UInt128)seeds[0] + (ulong)entry.Index);
         return scenario.With("seeds", isRange
             ? Yaml.Word(FormattableString.Invariant($"{seeds[0]}..{seeds[^1]}"))

@@ -3,19 +3,18 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Finds the sets that differ only in the environment or in node counts.</summary>
+/// <summary>Finds the sets that make the same choices: they differ only in the environment or in node counts, which operators do not choose.</summary>
 internal static class SetChoices
 {
-    /// <summary>A text for each set, which is equal for such sets; null if no set writes such an input.</summary>
+    /// <summary>Each set's choices as a text, which is equal for such sets; null if no set writes the environment or a node count.</summary>
     public static Dictionary<string, string>? Describe(IEnumerable<ParameterSet> all)
     {
         ParameterSet[] sets = [.. all.Where(set => set.Written is not null).DistinctBy(set => set.Name)];
         if (sets.Length < 2) return null;
-        ILookup<bool, string> isGiven = sets.SelectMany(WrittenBy).Select(entry => entry.Path)
-            .Distinct().ToLookup(IsGiven);
-        if (!isGiven.Contains(true)) return null;
-        return sets.ToDictionary(set => set.Name,
-            set => string.Join('\n', isGiven[false].Select(path => ValueIn(set, path))));
+        string[] paths = [.. sets.SelectMany(WrittenBy).Select(entry => entry.Path).Distinct()];
+        string[] choices = [.. paths.Where(path => !IsGiven(path))];
+        if (choices.Length == paths.Length) return null;
+        return sets.ToDictionary(set => set.Name, set => string.Join('\n', choices.Select(path => ValueIn(set, path))));
     }
 
     private static bool IsGiven(string path) =>

@@ -11,7 +11,10 @@ internal sealed class SetResolver
     private readonly Profile profile;
     private readonly ProfileLayers layers;
     private readonly SourceFiles files;
+
+    /// <summary>By how much a runbook or a user's procedure may lengthen a run, for which it needs spare epochs.</summary>
     private readonly SimDuration extension;
+
     private readonly Dictionary<string, SetPopulation> populations = [];
     private readonly Dictionary<string, (WrittenNetwork Text, RttMatrix Matrix)> networks = [];
 
@@ -74,6 +77,7 @@ internal sealed class SetResolver
         (WrittenNetwork network, RttMatrix matrix) = NetworkOf(set);
         IReadOnlyList<NodeSpec> nodes =
             Population.Build(CommitteeFormat.Resized(Nodes, set), List, network, matrix, files);
+        // The built-in matrix is cut after the last region in use.
         RttMatrix used = MatrixName.IsPath(network.Rtt.Text) ? matrix
             : matrix.UpTo(twins.Select(matrix.IndexOf).Concat(nodes.Select(node => node.Region)).Max());
         return populations[key] = new SetPopulation(nodes, network.Over(used), set.Counts, matrix.Places);
@@ -112,9 +116,8 @@ internal sealed class SetResolver
             State = set.State is { } node ? StateFormat.Shape.Read(node) : text.State,
         };
         Parameters parameters = layers.Parameters(set.Parameters, epoch.TargetView);
-        WrittenLiveChange[] live =
-            [.. layers.Variants.Aggregate(set.LiveChangesIn(text, layers.Variants),
-                (lower, variant) => variant.Over(lower))];
+        IReadOnlyList<WrittenLiveChange> ownChanges = set.LiveChangesIn(text, layers.Variants);
+        WrittenLiveChange[] live = [.. layers.Variants.Aggregate(ownChanges, (lower, variant) => variant.Over(lower))];
         Timeline timeline = Timeline.Of(epoch, text.Length, Timeline.Fastest(parameters, live), text.At, extension);
         ParameterSet resolved = new(set.Name, set.NameAt.At, parameters, epoch, timeline) { LiveChanges = live };
         PlanRules.Validate((text, resolved));

@@ -18,11 +18,12 @@ internal static class SetValues
     {
         if (text is not { Map: null, Grid: null, Tune: null } || text.Expanded?.OrderingArms.Count > 0) return null;
         YamlMapping source = text.Expanded?.Source?.Text.Source ?? text.Source ?? Yaml.Mapping();
+        // The layers lack the state and the study, and have a study's expanded upgrade, so take these as written.
         YamlMapping inherited = ((string[])["upgrade", "state", StudyFormat.Key.Key])
             .Aggregate(layers.Inherited, (all, key) => all.With(key, source.Find(key)));
         if (sets.Count > MaxSets)
         {
-            IReadOnlyList<YamlEntry> first = sets.First(set => set.Levels.Count > 0 || set == sets[^1]).Levels;
+            IReadOnlyList<YamlEntry> first = sets.FirstOrDefault(set => set.Levels.Count > 0)?.Levels ?? [];
             sets = [.. sets.Where(set => set.Levels.Count == 0 || set.Levels.SequenceEqual(first))];
         }
 
@@ -32,6 +33,7 @@ internal static class SetValues
         (string Path, string[] Values)[] differing =
         [
             .. from path in written
+               // Skip a section that another set writes key by key.
                where !written.Any(other => other.StartsWith($"{path}.", StringComparison.Ordinal))
                let values = merged.Select((keys, i) => ValueAt(keys, path) ?? Derived(sets[i], path)).ToArray()
                where values.Distinct().Skip(1).Any()

@@ -59,13 +59,14 @@ internal static class SimulatedLevels
         ? scenario.Sets.SelectMany(SweepFactors.LevelsOf, (set, level) => (set.Name, level))
         : scenario.ReportedArms.SelectMany(arm => arm.Factors, (arm, level) => (arm.Set, level));
 
+    /// <summary>Whether all levels of a factor are periods, and their lengths alone tell them apart.</summary>
     private static bool HasDistinctLengths(IEnumerable<FactorLevel> levels)
     {
         SimDuration?[] lengths = [.. levels.Select(LengthOf)];
         return lengths.Length > 1 && lengths.OfType<SimDuration>().Distinct().Count() == lengths.Length;
     }
 
-    /// <summary>Null unless the level is a period that ends.</summary>
+    /// <summary>The length of a level such as <c>60s..90s</c>; null unless it is a period that ends.</summary>
     private static SimDuration? LengthOf(FactorLevel level)
     {
         if (!BelongsToKey(level, FaultFormat.During.Key)) return null;
@@ -90,13 +91,14 @@ internal static class SimulatedLevels
         };
     }
 
-    /// <summary>Null unless the level is a share that selects some nodes.</summary>
+    /// <summary>A share as the whole nodes that it selects; null unless the level is a share of nodes.</summary>
     private static FactorLevel? AsNodes(Scenario scenario, ParameterSet? set, FactorLevel level)
     {
         if (!BelongsToKey(level, "share") || set is null) return null;
         EntryKey? key = InputList.FindByName(level.Factor)!.Entry;
         WrittenSelector? selector = key is null ? set.InjectedFaults?.Outages?.Nodes : ChoiceOf(key, scenario, set);
         if (selector is null) return null;
+        // The selector of the Byzantine nodes themselves draws only among the consensus committee.
         bool isByzantine = key?.Root == OverrideLayer.Liars && key.Steps[1].Field == key.Kind;
         if (NodeSelection.ShareOf(selector, scenario.In(set), isByzantine) is not { } nodes) return null;
         return level with { Text = nodes.Percent, Value = nodes.Value, IsPercent = true, Nodes = nodes };

@@ -62,14 +62,17 @@ internal sealed class SnapshotLayer
     ];
 
     /// <summary>Describes the snapshot's epoch, phase, view and time.</summary>
-    public static string Position(ProtocolSnapshot saved) => FormattableString.Invariant(
-        $"{(saved.ChainId is { } chain ? chain + ", " : "")}epoch {saved.Epoch.Counter} in the {saved.PhaseName} ")
-        + (saved is { IsFallbackTriggered: true, Phase: not SnapshotPhase.Fallback }
-            ? "phase with epoch fallback mode (EFM) triggered, "
-            : "phase, ")
-        + FormattableString.Invariant(
-            $"view {saved.View:N0} at {DateTime.UnixEpoch.AddSeconds(saved.Seconds):yyyy-MM-dd HH:mm:ss} UTC, ")
-        + FormattableString.Invariant($"final view {saved.Timing.FinalView.Value:N0}, {Lag(saved.SecondsBehind)}");
+    public static string Position(ProtocolSnapshot saved)
+    {
+        string chain = saved.ChainId is { } id ? id + ", " : "";
+        string fallback = saved is { IsFallbackTriggered: true, Phase: not SnapshotPhase.Fallback }
+            ? " with epoch fallback mode (EFM) triggered"
+            : "";
+        DateTime time = DateTime.UnixEpoch.AddSeconds(saved.Seconds);
+        return FormattableString.Invariant($"{chain}epoch {saved.Epoch.Counter} in the {saved.PhaseName} phase")
+            + FormattableString.Invariant($"{fallback}, view {saved.View:N0} at {time:yyyy-MM-dd HH:mm:ss} UTC, ")
+            + FormattableString.Invariant($"final view {saved.Timing.FinalView.Value:N0}, {Lag(saved.SecondsBehind)}");
+    }
 
     /// <summary>Formats the schedule lag, as in <c>6 h behind schedule</c>.</summary>
     public static string Lag(double secondsBehind) => Math.Abs(secondsBehind) < 5 ? "on schedule"
@@ -146,7 +149,8 @@ internal sealed class SnapshotLayer
         if (!hasOwnNodes && snapshot.Clusters is { } clusters
             && original.Model.Find(ModelFormat.Pipeline.Key) is not null)
         {
-            Override(ModelFormat.Pipeline, Yaml.Mapping(("clusters", Clusters = clusters)));
+            Clusters = clusters;
+            Override(ModelFormat.Pipeline, Yaml.Mapping(("clusters", clusters)));
             read.Add(Words.Count(clusters, "cluster"));
         }
 
@@ -169,8 +173,9 @@ internal sealed class SnapshotLayer
                 members);
         else if (inProfile is not null && ByRole(inProfile) != members)
             conflicts.Add($"members {members} vs {ByRole(inProfile)}");
-        if (!hasOwnNodes && snapshot.Members.Where(member => member is { Role: Role.Consensus, IsActive: true })
-            .DistinctBy(member => member.Weight).Count() > 1)
+        bool weightsDiffer = snapshot.Members.Where(member => member is { Role: Role.Consensus, IsActive: true })
+            .DistinctBy(member => member.Weight).Count() > 1;
+        if (!hasOwnNodes && weightsDiffer)
             assumed.Add("equal weights (the file's differ; to simulate them, also give it as 'nodes')");
     }
 
@@ -190,6 +195,7 @@ internal sealed class SnapshotLayer
     private static string ByRole(WrittenNodes nodes) =>
         ByRole(role => nodes.Counts.Where(count => count.Role == role).Sum(entry => entry.Count));
 
+    /// <summary>The six lengths that some layers give, in the order in which <see cref="ApplyLengths"/> lists them.</summary>
     private ulong?[] LengthsOf(params YamlMapping[] layers)
     {
         EpochPlan? epoch = ReadSection(EpochFormat.Section, ModelFormat.Epoch, layers);

@@ -14,12 +14,11 @@ internal static class WrittenSize
     private const long MaxCount = 1_000_000_000;
 
     /// <summary>Rejects a file with too many sets, arms or runs.</summary>
-    /// <param name="file">The whole file.</param>
-    /// <param name="minSeeds">See <see cref="ScenarioFile.MinSeeds"/>.</param>
-    /// <param name="others">See <see cref="ScenarioFile.Others"/>.</param>
+    /// <param name="minSeeds">The minimum number of seeds per scenario.</param>
+    /// <param name="others">Additional model variants to load, as <c>SCENARIO@VARIANT</c>.</param>
     /// <param name="reported">What a command that plans every run will report; null for other commands.</param>
     /// <param name="memory">Bytes available; null for what this process may use.</param>
-    /// <param name="seedCount">See <see cref="ScenarioFile.SeedCount"/>.</param>
+    /// <param name="seedCount">The number of seeds that <c>--seeds</c> gave; null for those that are listed.</param>
     /// <exception cref="ScenarioException">The file exceeds a limit.</exception>
     public static void Validate(YamlNode file, int minSeeds, IReadOnlyList<string> others, Selection? reported = null,
         long? memory = null, int? seedCount = null)
@@ -42,8 +41,7 @@ internal static class WrittenSize
         if (reported is not null) RunLimits.ValidateWhole(file.At.File, (long)runs, reported, memory);
     }
 
-    /// <summary>The base case, the conditions and the variants. A variant is combined with each condition that has a
-    /// chance.</summary>
+    /// <summary>Counts the base case, the conditions and the variants. A variant of an assumption (NAME=VALUE) also runs combined with each condition that has a chance.</summary>
     private static long CountVariants(YamlMapping scenario, IEnumerable<string?> requested)
     {
         IReadOnlyList<YamlNode> conditions = ItemsOf(scenario, "conditions");
@@ -73,11 +71,11 @@ internal static class WrittenSize
             return hasOrderings ? arms * OrderingExpansion.Cases.Count : arms;
         }
 
-        return scenario.Find("grid") is { } grid
-            ? Multiply(Count(grid, "strategies"), Count(grid, "cases"), Count(grid, "sensitivities"))
-            : scenario.Find("map") is { } map ? Multiply(Levels(Find(map, "x")), Levels(Find(map, "y")))
-            : SweepFactors.AreCrossed(scenario) ? Multiply(Math.Max(1, sets.Count), Math.Max(1, cells))
-            : Math.Max(1, sets.Count + cells);
+        if (scenario.Find("grid") is { } grid)
+            return Multiply(Count(grid, "strategies"), Count(grid, "cases"), Count(grid, "sensitivities"));
+        if (scenario.Find("map") is { } map) return Multiply(Levels(Find(map, "x")), Levels(Find(map, "y")));
+        if (SweepFactors.AreCrossed(scenario)) return Multiply(Math.Max(1, sets.Count), Math.Max(1, cells));
+        return Math.Max(1, sets.Count + cells);
 
         static long Levels(YamlNode? axis) => ((string[])["sets", "share", "values"]).Max(key => Count(axis, key));
     }
@@ -86,7 +84,6 @@ internal static class WrittenSize
     private static long ValuesIn(YamlNode list) =>
         list is YamlScalar { Text: var words } ? words.Split(',').Length : list.Each.Count;
 
-    /// <param name="node">The set's overrides of the study.</param>
     private static long StrategiesIn(YamlNode? node, YamlMapping study) =>
         (Find(node, "strategies") ?? study.Find("strategies")) switch
         {

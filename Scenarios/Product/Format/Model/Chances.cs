@@ -19,20 +19,24 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Sour
            select (condition.Name.Text, condition.Chance!.Value.Share, condition.Chance.Value.At),
     ]);
 
-    /// <summary>A condition's chance for a plan; null if no condition has one.</summary>
-    public string? TextOf(string condition) => All.Count == 0 ? null
-        : condition is VariantComparison.BaseCase ? $"{Scalars.Percent.TextOf(Rest)} for the base case"
-        : All.Where(entry => entry.Condition == condition)
+    /// <summary>A condition's chance for a plan, as in "5% for 'outage'"; null if no condition has one.</summary>
+    public string? TextOf(string condition)
+    {
+        if (All.Count == 0) return null;
+        if (condition is VariantComparison.BaseCase) return $"{Scalars.Percent.TextOf(Rest)} for the base case";
+        return All.Where(entry => entry.Condition == condition)
             .Select(entry => $"{Scalars.Percent.TextOf(entry.Share)} for '{condition}'")
             .FirstOrDefault("none, so the expected downtime leaves this condition out");
+    }
 
     /// <summary>
     /// Names the variants that combine <c>variant</c> with each condition of <c>All</c>, in order. Their runs are
     /// needed to compute the expected downtime in <c>variant</c>. Empty if <c>variant</c> already has a condition.
     /// </summary>
     /// <param name="variant">The model variant; null for the assumed model.</param>
-    public IEnumerable<string> VariantsUnder(string? variant) =>
-        Scenario.ConditionOf(variant) is VariantComparison.BaseCase
-            ? All.Select(entry => variant is null ? entry.Condition : $"{entry.Condition},{variant}")
-            : [];
+    public IEnumerable<string> VariantsUnder(string? variant)
+    {
+        if (Scenario.ConditionOf(variant) is not VariantComparison.BaseCase) return [];
+        return All.Select(entry => variant is null ? entry.Condition : $"{entry.Condition},{variant}");
+    }
 }

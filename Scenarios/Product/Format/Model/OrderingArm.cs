@@ -5,13 +5,13 @@ namespace FlowSim.Scenarios.Format;
 /// </summary>
 internal sealed record OrderingArm(StrategySetup Strategy)
 {
-    /// <inheritdoc cref="WrittenStudy.Cap"/>
+    /// <summary>The kind of maximum version on the <c>hcu</c> boundary.</summary>
     public VersionCap Cap { get; init; }
 
-    /// <inheritdoc cref="StudyChange.IsPatch"/>
+    /// <summary>Whether the release raises only the patch number.</summary>
     public bool IsPatch { get; init; }
 
-    /// <inheritdoc cref="WrittenStudy.StopsLate"/>
+    /// <summary>Whether the old image still executes the first block of a new protocol version, under the old rules.</summary>
     public bool StopsLate { get; init; }
 
     /// <summary>What differs in an affected chunk: state, events or registers.</summary>
@@ -38,8 +38,9 @@ internal sealed record OrderingArm(StrategySetup Strategy)
             if (Cap == VersionCap.Exact) yield return "every release has a boundary with an exact maximum version";
             if (Strategy == StrategySetup.Hcu && !SwapsVerifiers) yield return "verification nodes stop by themselves";
             if (Strategy == StrategySetup.WhenReady) yield return "blocks signal readiness";
-            if (StrategyFormat.Kinds.First(kind => kind.Name == Strategy.Name) is
-                { Ahead: not null, Condition: { } condition })
+            StrategyKind kind = StrategyFormat.Kinds.First(candidate => candidate.Name == Strategy.Name);
+            bool isInFlowGo = kind.Ahead is null;
+            if (!isInFlowGo && kind.Condition is { } condition)
                 yield return $"each block's rules follow from '{condition.Key}'";
         }
     }

@@ -6,7 +6,6 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>A complete set of parameters with its schedule.</summary>
 /// <param name="Name">Unique within the scenario.</param>
-/// <param name="At">The source position.</param>
 /// <param name="Parameters">Flags and constants.</param>
 /// <param name="Epoch">The epoch schedule, which a set may override.</param>
 /// <param name="Timeline">The epochs and stop condition of the set's runs.</param>
@@ -45,13 +44,13 @@ internal sealed record ParameterSet(
     /// <summary>This set's faults, Byzantine nodes and outages; null for the scenario's.</summary>
     internal InjectedFaults? InjectedFaults { get; init; }
 
-    /// <inheritdoc cref="ListEdits.InSections"/>
+    /// <summary>The lists inside sections whose entries this set or its variant edits, whole and as the keys of a set.</summary>
     internal YamlMapping? EditedLists { get; init; }
 
-    /// <summary>The set's own keys; null if a caller made the set.</summary>
+    /// <summary>The set's own keys; null if the set was created in code.</summary>
     internal WrittenSet? Written { get; init; }
 
-    /// <inheritdoc cref="Scenario.Inherited"/>
+    /// <summary>The values that the set inherits from its scenario and profile, as the keys of a set.</summary>
     internal YamlMapping Inherited { get; init; } = Yaml.Mapping();
 
     /// <summary>Its strategy, case and sensitivity; empty outside a grid.</summary>
@@ -59,6 +58,7 @@ internal sealed record ParameterSet(
 }
 
 /// <summary>The nodes of one set, and the network between their regions.</summary>
-/// <param name="Written">The counts that the set itself gives.</param>
+/// <param name="Written">The node counts that the set itself gives.</param>
+/// <param name="RegionsAt">Where the table of round-trip times first names each region.</param>
 internal sealed record SetPopulation(
     IReadOnlyList<NodeSpec> Nodes, NetworkSpec Network, YamlMapping Written, IReadOnlyList<SourcePosition> RegionsAt);

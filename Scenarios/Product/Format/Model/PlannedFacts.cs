@@ -39,7 +39,8 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
 
     public bool HasJoiners => scenario.Protocol?.Members.Any(entry => entry.Joins > 0) == true;
 
-    public bool HasFaults => spec is not { NodeFaults: [], LinkFaults: [], Liars: [], Outages: null };
+    public bool HasFaults =>
+        spec.NodeFaults.Count > 0 || spec.LinkFaults.Count > 0 || spec.Liars.Count > 0 || spec.Outages is not null;
 
     public IEnumerable<ContractCall> Governance => (spec.Protocol?.Governance ?? []).Select(act => act.Call);
 
@@ -71,9 +72,8 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
             long shortest = ParametersWith(image: null).Select(parameters => parameters.CruiseControl)
                 .Min(config => config.Enabled
                     ? config.MinViewDuration.Nanoseconds / 2 : config.FallbackProposalDelay.Nanoseconds);
-            return spec.Stop.Awaited is not null || shortest == 0 || spec.Liars.Count > 0
-                ? ulong.MaxValue
-                : (ulong)(time.Nanoseconds / shortest) + 1;
+            bool isUnbounded = spec.Stop.Awaited is not null || shortest == 0 || spec.Liars.Count > 0;
+            return isUnbounded ? ulong.MaxValue : (ulong)(time.Nanoseconds / shortest) + 1;
         }
     }
 
@@ -84,12 +84,13 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     private IEnumerable<Parameters> AllParameters =>
         spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters);
 
-    /// <summary>
-    /// The consensus parameters that a key of an image can affect; with a null image, those that any other key can.
-    /// </summary>
-    public IEnumerable<Parameters> ParametersWith(int? image) =>
-        (image is { } ownImage ? spec.AgreedParameters.Append(spec.ParametersOf(ownImage)) : AllParameters)
-            .SelectMany(spec.WithLiveExtremes);
+    /// <summary>The consensus parameters that the nodes with an image may use, also through governance or live changes; those of all nodes if the image is null.</summary>
+    public IEnumerable<Parameters> ParametersWith(int? image)
+    {
+        IEnumerable<Parameters> parameters =
+            image is { } ownImage ? spec.AgreedParameters.Append(spec.ParametersOf(ownImage)) : AllParameters;
+        return parameters.SelectMany(spec.WithLiveExtremes);
+    }
 
     /// <summary>
     /// Whether a live change may alter the value that some node has from its flags or the protocol state.

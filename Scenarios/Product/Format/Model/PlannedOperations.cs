@@ -1,5 +1,6 @@
 using FlowSim.Faults;
 using FlowSim.Sealing;
+using FlowSim.Specs;
 using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
@@ -19,19 +20,18 @@ internal sealed class PlannedOperations(PlannedFacts facts)
     public bool MayRollBack => AreUnplanned
         || upgrade.Recoveries.SelectMany(recovery => recovery.Steps).Any(step => step.What is Remedy.RollBack);
 
-    public bool MayExtendRun => AreUnplanned || upgrade is not { Drain: null, Late: null };
+    /// <summary>Whether the run may last longer than planned, to wait for operators.</summary>
+    public bool MayExtendRun => AreUnplanned || upgrade.Drain is not null || upgrade.Late is not null;
 
-    /// <summary>Whether a swap delay passes, or enters the divergence window.</summary>
+    /// <summary>Whether the operators' swap delay may affect a run, or the length of its divergence window.</summary>
     public bool MaySwap => MayRespond || upgrade.Releases.Count > 0 || upgrade.Operators.Restarts?.Lasting is not null
         || upgrade.Rollouts.Any(rollout => rollout.AddsSwapDelay);
 
-    /// <summary>
-    /// Whether operators react to more than a node's exit, for example with a recovery, a drain or a spork.
-    /// </summary>
-    public bool MayRespond => MayExtendRun
-        || upgrade is not { Recoveries: [], Strategy: { Spork: null, InitialRange: null } };
+    /// <summary>Whether operators react to more than a node's exit, for example with a recovery, a drain or a spork.</summary>
+    public bool MayRespond => MayExtendRun || upgrade.Recoveries.Count > 0
+        || upgrade.Strategy.Spork is not null || upgrade.Strategy.InitialRange is not null;
 
-    /// <summary>Whether a node may exit with an error, or with an image that gets it no further.</summary>
+    /// <summary>Whether a node may exit with an error, or for a reason that a new image does not remove.</summary>
     private bool MayFail => upgrade.Images.Any(image => image.Bugs.Count > 0 || image.Schema > 0)
         || facts.AnyNode(pipeline => pipeline.Sealing.SealPool < SealingSpec.FlowGo.SealPool)
         || (facts.Spec.Protocol is not null && (facts.HasFaults || facts.MayHaveDkg && !IsPlainHcu))
@@ -40,18 +40,26 @@ internal sealed class PlannedOperations(PlannedFacts facts)
 
     /// <summary>Whether all nodes that execute stop at one boundary and get a sufficient release, and nothing else
     /// happens. No node then diverges, and each restart follows a swap delay.</summary>
-    private bool IsPlainHcu => !facts.HasFaults && upgrade is
+    private bool IsPlainHcu
     {
-        Strategy: HeightCoordinatedUpgrade { VerifierFlag: null, Others.Verification.Last: 0 },
-        Releases: [var release], Rollouts: [], Acts: [],
-        Operators: { Crashes: [], Restarts: null, Restores: null },
+        get
+        {
+            bool isUndisturbedHcu = !facts.HasFaults && upgrade is
+            {
+                Strategy: HeightCoordinatedUpgrade { VerifierFlag: null, Others.Verification.Last: 0 },
+                Releases.Count: 1, Rollouts: [], Acts: [],
+                Operators: { Crashes: [], Restarts: null, Restores: null },
+            };
+            if (!isUndisturbedHcu || facts.Scenario.Upgrade!.Initial.Count > 0) return false;
+            GovernanceAct[]? acts =
+                facts.Spec.Protocol?.Governance.Where(act => act.Call is not ContractCall.SetFreezePeriod).ToArray();
+            if (acts is not [{ Call: ContractCall.SetBoundary call } announcement]) return false;
+            Release release = upgrade.Releases[0];
+            return release.At <= announcement.At && upgrade.Images[release.Image].Meets(call.Boundary.Version)
+                && upgrade.Images.All(SupportsFirstVersions) && !facts.Scenario.MeasuresDowntime
+                && !upgrade.CountsCriticalChunks;
+        }
     }
-        && facts.Scenario.Upgrade!.Initial.Count == 0
-        && facts.Spec.Protocol?.Governance.Where(act => act.Call is not ContractCall.SetFreezePeriod).ToArray()
-            is [{ Call: ContractCall.SetBoundary { Boundary.Version: var needed }, At: var announced }]
-        && release.At <= announced && upgrade.Images[release.Image].Meets(needed)
-        && upgrade.Images.All(SupportsFirstVersions) && !facts.Scenario.MeasuresDowntime
-        && !upgrade.CountsCriticalChunks;
 
     /// <summary>Whether a node of a role may run an image.</summary>
     public bool MayRun(Role role, int image) =>
@@ -100,7 +108,7 @@ internal sealed class PlannedOperations(PlannedFacts facts)
         // Only a node that stops as outdated gets a release.
         SortedSet<int> given = Given(MayStop(role) ? upgrade : upgrade with { Releases = [] },
             node => facts.Spec.Nodes[node].Role == role);
-        // A random entry of 'initial' has all its candidates here, so it hides the images that they have otherwise.
+        // The planned spec puts all candidates of a random 'initial' entry on its image. Under a real seed, they may have that of another entry, or the first image.
         IReadOnlyList<WrittenInitial> initial = facts.Scenario.Upgrade?.Initial ?? [];
         if (initial.Any(entry => Selectors.Vary(entry.Nodes, facts.Scenario) || entry.ChancePerMillion is not null))
             given.UnionWith(initial.Select(entry => ImageName.IndexOf(entry.Image, upgrade.Images)).Append(0));

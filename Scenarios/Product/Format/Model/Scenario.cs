@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A resolved scenario: the network model, the parameter sets to compare and the expectations.</summary>
+/// <summary>A resolved scenario: the network model, the parameter sets to compare and the expectations. A variant is a copy of it under a condition or another assumption. "Study" means its <c>upgrade-study</c>, whose arms (one per set and strategy) have become its sets.</summary>
 public sealed record Scenario
 {
     internal string Name { get => Origin.Text; init => Origin = ScenarioName.Decode(value); }
@@ -55,10 +55,10 @@ public sealed record Scenario
     /// <summary>Warnings about pasted flags that affect real nodes but are not simulated.</summary>
     internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
 
-    /// <inheritdoc cref="Analysis.Result.ScenarioResult.IdleKeys"/>
+    /// <summary>The keys that the user wrote, and that take effect in no run.</summary>
     internal Lazy<IReadOnlyList<Analysis.Result.IneffectiveKey>>? IdleKeys { get; init; }
 
-    /// <inheritdoc cref="Analysis.Result.ScenarioResult.PlannedSubject"/>
+    /// <summary>What the planner expects the answer to be about.</summary>
     internal Lazy<Analysis.Result.AnswerSubject>? Subject { get; init; }
 
     /// <summary>What the scenario was planned from; null if it comes from stored runs.</summary>
@@ -67,10 +67,10 @@ public sealed record Scenario
     /// <summary>The scenario as written, with a key for each pasted flag that is applied; null without any.</summary>
     internal YamlMapping? WithFlagKeys { get; init; }
 
-    /// <inheritdoc cref="Analysis.Result.ScenarioResult.Descriptions"/>
+    /// <summary>Descriptions for reports, by set, arm or mechanism; null if none has one.</summary>
     internal IReadOnlyDictionary<string, string>? Descriptions { get; init; }
 
-    /// <inheritdoc cref="Analysis.Result.ScenarioResult.SetValues"/>
+    /// <summary>Each set's value of each key in which the sets differ; null if there is no such key.</summary>
     internal Lazy<IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>?>? DifferingValues { get; init; }
 
     /// <summary>What the study assumes in this model variant, sentence by sentence; empty without a study.</summary>
@@ -79,10 +79,10 @@ public sealed record Scenario
     /// <summary>The <c>upgrade-study</c>'s assumptions and schedule, in paragraphs; empty without a study.</summary>
     internal IReadOnlyList<string> StudyAssumptions { get; init; } = [];
 
-    /// <summary>Those of the <see cref="StudyAssumptions"/> that an answer has under Assumptions.</summary>
+    /// <summary>The <see cref="StudyAssumptions"/> that a report lists under Assumptions.</summary>
     internal IReadOnlyList<string> StudySummary { get; init; } = [];
 
-    /// <summary>Whether it is an <c>upgrade-study</c>. A stored plan has the scenario's file, which says so.</summary>
+    /// <summary>Whether the scenario has an <c>upgrade-study</c>, also if it is read from a stored plan.</summary>
     internal bool IsStudy { get; init; }
 
     /// <summary>The scenario's YAML after expanding its <c>upgrade-study</c>; null without one.</summary>
@@ -104,12 +104,9 @@ public sealed record Scenario
     /// <summary>What converts the stalls of each set to real time; null unless a study was compressed.</summary>
     internal IReadOnlyDictionary<string, RealClock>? Clocks { get; init; }
 
-    /// <summary>
-    /// The <c>upgrade-study</c>'s arms (one per set and strategy), in set order; empty without a study.
-    /// </summary>
+    /// <summary>The study's arms (one per set and strategy), in set order; empty without a study.</summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
-    /// <inheritdoc cref="Analysis.Result.ScenarioResult.IsArmStudy"/>
     internal bool IsArmStudy => Arms.Count > 0;
 
     /// <summary>
@@ -133,9 +130,7 @@ public sealed record Scenario
     /// <summary>A study's default primary metrics without a runbook; null for the usual ones.</summary>
     internal IReadOnlyList<string>? StudyDecides { get; init; }
 
-    /// <summary>
-    /// Each study arm's strategy and the options that decide which orders of upgrade events are safe.
-    /// </summary>
+    /// <summary>Each arm's strategy and the options that decide which orders of upgrade events are safe.</summary>
     internal IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
 
     /// <summary>Indices of the study arms whose divergence can be estimated from operator schedules alone.</summary>
@@ -156,10 +151,13 @@ public sealed record Scenario
     /// </summary>
     internal bool ComparesSets => Map is null && Strata is null && (Grid is null || IsArmStudy);
 
-    /// <summary>
-    /// What messages call this kind of scenario; only for scenarios that do not compare parameter sets.
-    /// </summary>
-    internal string CellKind => Map is not null ? "map" : Strata is not null ? "study with a rare cause" : "grid";
+    /// <summary>What messages call this kind of scenario, if it does not compare its sets.</summary>
+    internal string CellKind => this switch
+    {
+        { Map: not null } => "map",
+        { Strata: not null } => "study with a rare cause",
+        _ => "grid",
+    };
 
     /// <summary>The strata of the seeds; null unless the study has <c>rare-cause</c>.</summary>
     internal SeedStrata? Strata { get; init; }
@@ -178,14 +176,10 @@ public sealed record Scenario
     /// <summary>The uncertain model assumptions and their alternatives.</summary>
     internal IReadOnlyList<Assumption> Assumed { get; init; } = [];
 
-    /// <summary>
-    /// Names of the <c>conditions</c>: model variants, such as added faults, whose impact on each set is measured.
-    /// </summary>
+    /// <summary>Names of the <c>conditions</c>: variants, such as added faults, whose impact is measured.</summary>
     internal IReadOnlyList<string> Conditions { get; init; } = [];
 
-    /// <summary>
-    /// The sets that this model variant does not reach. The base case has those of all variants that the file writes.
-    /// </summary>
+    /// <summary>This variant's overrides that a set's own keys cancel. The base case has those of all variants.</summary>
     internal IReadOnlyList<Analysis.Result.CancelledOverride> Cancelled { get; init; } = [];
 
     /// <summary>The conditions' probabilities.</summary>
@@ -200,9 +194,7 @@ public sealed record Scenario
     /// <summary>Whether this scenario runs under a condition that has a <c>chance</c>.</summary>
     internal bool HasChance => Chances.All.Any(entry => entry.Condition == Condition);
 
-    /// <summary>
-    /// Names of the model variants under <c>challenge</c>, in which the comparison of the sets is repeated.
-    /// </summary>
+    /// <summary>Names of the variants under <c>challenge</c>, in which the sets are compared again.</summary>
     internal IReadOnlyList<string> Challenge { get; init; } = [];
 
     /// <summary>The name of this model variant; null for the scenario as written.</summary>
@@ -214,9 +206,11 @@ public sealed record Scenario
     /// </summary>
     internal string Condition => ConditionOf(Variant);
 
-    internal static string ConditionOf(string? variant) =>
-        VariantPart.Decode(variant).Where(part => part.IsCondition).Select(part => part.Name).ToArray()
-            is { Length: > 0 } conditions ? string.Join(',', conditions) : VariantComparison.BaseCase;
+    internal static string ConditionOf(string? variant)
+    {
+        string[] names = [.. VariantPart.Decode(variant).Where(part => part.IsCondition).Select(part => part.Name)];
+        return names.Length > 0 ? string.Join(',', names) : VariantComparison.BaseCase;
+    }
 
     /// <summary>The name in the file, without the variant suffix.</summary>
     internal string NameInFile => Origin.InFile;
@@ -284,7 +278,7 @@ public sealed record Scenario
     /// its conditions and challenges.</summary>
     internal (DivergenceWindow Own, DivergenceWindow Joint)? StoredWindows { get; init; }
 
-    /// <summary>The window from which a script without a <c>duration</c> has its length; otherwise null.</summary>
+    /// <summary>For a scripted upgrade without a <c>duration</c>, the window that sets its length; else null.</summary>
     internal DivergenceWindow? ScriptWindow { get; init; }
 
     /// <summary>Whether any set overrides a node count.</summary>
@@ -295,24 +289,26 @@ public sealed record Scenario
         Sets.Select(set => set.Population?.Nodes ?? Nodes).Distinct();
 
     /// <summary>The scenario with a set's overrides applied.</summary>
-    internal Scenario In(ParameterSet set) =>
-        set is { Faults.Count: 0, Liars.Count: 0, Processing: null, Protocol: null, Upgrade: null, Population: null }
-            and { Pipeline: null, LiveChanges.Count: 0, InjectedFaults: null }
-            ? this
-            : this with
-            {
-                Faults = [.. set.InjectedFaults?.Faults ?? Faults, .. set.Faults],
-                Liars = [.. set.InjectedFaults?.Liars ?? Liars, .. set.Liars],
-                Outages = set.InjectedFaults is { } faults ? faults.Outages : Outages,
-                RegionsAt = set.Population?.RegionsAt ?? RegionsAt,
-                LiveChanges = set.LiveChanges,
-                Processing = set.Processing ?? Processing,
-                Pipeline = set.Pipeline ?? Pipeline,
-                Protocol = set.Protocol ?? Protocol,
-                Upgrade = set.Upgrade ?? Upgrade,
-                Nodes = set.Population?.Nodes ?? Nodes,
-                Network = set.Population?.Network ?? Network,
-            };
+    internal Scenario In(ParameterSet set)
+    {
+        bool overridesNothing = set is { Faults.Count: 0, Liars.Count: 0, LiveChanges.Count: 0, InjectedFaults: null }
+            and { Processing: null, Protocol: null, Upgrade: null, Population: null, Pipeline: null };
+        if (overridesNothing) return this;
+        return this with
+        {
+            Faults = [.. set.InjectedFaults?.Faults ?? Faults, .. set.Faults],
+            Liars = [.. set.InjectedFaults?.Liars ?? Liars, .. set.Liars],
+            Outages = set.InjectedFaults is { } faults ? faults.Outages : Outages,
+            RegionsAt = set.Population?.RegionsAt ?? RegionsAt,
+            LiveChanges = set.LiveChanges,
+            Processing = set.Processing ?? Processing,
+            Pipeline = set.Pipeline ?? Pipeline,
+            Protocol = set.Protocol ?? Protocol,
+            Upgrade = set.Upgrade ?? Upgrade,
+            Nodes = set.Population?.Nodes ?? Nodes,
+            Network = set.Population?.Network ?? Network,
+        };
+    }
 
     /// <summary>The primary metrics, with source positions.</summary>
     internal IReadOnlyList<YamlScalar> Decides { get; init; } = [];
@@ -335,7 +331,7 @@ public sealed record Scenario
         init;
     } = Criteria.Default;
 
-    /// <summary>Replaces primary metrics by their expected values, where the scenario has those.</summary>
+    /// <summary>Replaces lost sealing time by downtime with a runbook, and halts by the halt risk if estimated.</summary>
     private Criteria WithExpectedValues(Criteria written)
     {
         string[] names = [.. written.Decides.Select(ExpectedValueOf)];
@@ -353,10 +349,7 @@ public sealed record Scenario
     /// <summary>Whether operators follow the runbook in some set.</summary>
     internal bool HasRunbook => Upgrade?.Runbook is not null || Sets.Any(set => set.Upgrade?.Runbook is not null);
 
-    /// <summary>
-    /// The metrics that the scenario refers to: primary metrics, those of limits and expectations, and the map's
-    /// outcome.
-    /// </summary>
+    /// <summary>The primary metrics, those of limits and expectations, and the map's outcome.</summary>
     internal IEnumerable<MetricDefinition> NamedMetrics => Criteria.Decides.Select(MetricCatalogue.Named)
         .Concat(BoundedMetrics).Concat(Map is null ? [] : [Map.Text.Outcome.Metric]);
 

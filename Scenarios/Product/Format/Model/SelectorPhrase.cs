@@ -17,15 +17,22 @@ internal static class SelectorPhrase
             selector.Operator is { } owner ? $"of operator {owner.Text}" : null,
             selector.Region is { } region ? $"in {region.Text}" : null,
             selector.Except.Count > 0 ? $"other than {Listed(selector.Except)}" : null,
-            selector.Group is { } group
-                ? (selector.HasSize ? $"(group {group.Text})" : $"of group {group.Text}") : null,
+            DescribeGroup(selector),
         ];
         return string.Join(' ', parts.OfType<string>());
     }
 
+    /// <summary>A selector with a count or share defines its group; one without refers to it.</summary>
+    private static string? DescribeGroup(WrittenSelector selector)
+    {
+        if (selector.Group is not { } group) return null;
+        return selector.HasSize ? $"(group {group.Text})" : $"of group {group.Text}";
+    }
+
     private static string Nodes(WrittenSelector selector, NodeShare? taken)
     {
-        if (selector is { Names: { } only, Role: null, IsDrawn: false }) return Listed(only);
+        bool isJustNames = selector is { Names: not null, Role: null, IsDrawn: false };
+        if (isJustNames) return Listed(selector.Names!);
         string node = selector.Role is { } role ? $"{NameOf(role)} node" : "node";
         string among = selector.Names is { } names ? $" among {Listed(names)}" : "";
         if (selector.Count is { } count) return Count((int)count, node) + among;

@@ -51,7 +51,7 @@ internal static class Selectors
         _ => [],
     };
 
-    /// <remarks>A behaviour reveals its further selectors only when it asks for their nodes.</remarks>
+    /// <summary>The selector of some Byzantine nodes, and any others of their behaviour. Those are found by building the behaviour with a resolver that records each selector.</summary>
     private static List<WrittenSelector> OfByzantine(WrittenByzantine byzantine)
     {
         List<WrittenSelector> all = [byzantine.Who];

@@ -3,9 +3,7 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>
-/// Tells a study how to plan a correct upgrade under one strategy: its governance, images and activation.
-/// </summary>
+/// <summary>Tells a study how to plan a correct upgrade under one strategy. Each setup fills an <see cref="UpgradePlan"/> with scenario YAML: the strategy's options, the governance actions, and the keys of the old and the new image.</summary>
 /// <param name="Name">The strategy's name in scenarios.</param>
 /// <param name="Complete">Fills an empty plan for a change.</param>
 internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChange, UpgradePlan> Complete)
@@ -93,7 +91,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     /// <summary>Whether the chain or the image defines an activation point for the new rules.</summary>
     public bool HasActivation { get; private init; } = true;
 
-    /// <summary>What the plan fixes for the activation.</summary>
+    /// <summary>Whether the activation is planned as a height, a view or a time.</summary>
     public ActivationPoint ActivatesAt { get; private init; } = ActivationPoint.Height;
 
     /// <summary>The roles that must get the release, and the reason as a clause.</summary>
@@ -119,7 +117,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     ];
 }
 
-/// <summary>What a plan fixes for its activation.</summary>
+/// <summary>The unit in which a plan fixes its activation.</summary>
 internal enum ActivationPoint { None, Height, View, Time }
 
 /// <summary>A change of the execution rules.</summary>
@@ -143,7 +141,7 @@ internal sealed record PlannedChange(
     /// <summary>The kind of maximum version on the <c>hcu</c> boundary.</summary>
     public VersionCap Cap { get; init; }
 
-    /// <inheritdoc cref="Behaviour.ChangesSystemChunk"/>
+    /// <summary>Whether every block's system chunk changes, whatever the share of affected chunks.</summary>
     public bool ChangesSystemChunk { get; init; }
 
     /// <summary>The version of the new image in studies.</summary>

@@ -57,13 +57,17 @@ internal sealed record UpgradePlan(string Strategy)
         Mapping(("name", name), ("version", version)).With(isNew ? New : Old);
 
     /// <summary>The <c>upgrade</c> section's YAML, given the images and the released one's name.</summary>
-    public YamlMapping Written(IEnumerable<YamlNode> images, string released, Func<SimDuration, string> formatTime) =>
-        Mapping(("strategy", Mapping(("name", Strategy)).With(Options)), ("images", images),
-            ("releases", Governance.Count > 0 || ActivatesItself
-                ? List(Mapping(("image", released), ("at", formatTime(ReleaseAt))))
-                : null),
+    public YamlMapping Written(IEnumerable<YamlNode> images, string released, Func<SimDuration, string> formatTime)
+    {
+        bool stopsOutdatedNodes = Governance.Count > 0 || ActivatesItself;
+        YamlMapping upgrade = Mapping(
+            ("strategy", Mapping(("name", Strategy)).With(Options)),
+            ("images", images),
+            ("releases", stopsOutdatedNodes ? List(Mapping(("image", released), ("at", formatTime(ReleaseAt)))) : null),
             ("reference", UsesNetworkReference ? "network" : null),
-            ("rollouts", Rollouts.Select(rollout => rollout.Written(formatTime)))).With(ExtraKeys).With("drain", Drain);
+            ("rollouts", Rollouts.Select(rollout => rollout.Written(formatTime))));
+        return upgrade.With(ExtraKeys).With("drain", Drain);
+    }
 }
 
 /// <summary>An entry of <c>rollouts</c>. Shares are in millionths.</summary>
@@ -83,7 +87,7 @@ internal sealed record PlannedRollout(string Image, YamlMapping Nodes, SimDurati
     /// <summary>A height that must be finalized before the rollout starts; null for none.</summary>
     public long? NotBefore { get; init; }
 
-    /// <inheritdoc cref="Rollout.AwaitsPrevious"/>
+    /// <summary>Whether the first wave also waits until the previous rollout has finished.</summary>
     public bool AwaitsPrevious { get; init; }
 
     /// <summary>The name of the user's procedure that carries it out; null for none.</summary>
@@ -92,16 +96,23 @@ internal sealed record PlannedRollout(string Image, YamlMapping Nodes, SimDurati
     /// <summary>The check after each wave; null for none.</summary>
     public RolloutGate? Gate { get; init; }
 
-    /// <inheritdoc cref="Rollout.WaitsForCatchUp"/>
+    /// <summary>Whether a restarted node counts as back only once it has caught up.</summary>
     public bool WaitsForCatchUp { get; init; }
 
-    /// <inheritdoc cref="Rollout.AddsSwapDelay"/>
+    /// <summary>Whether each node's window is longer by its own draw of the swap delay.</summary>
     public bool AddsSwapDelay { get; init; }
 
-    private string? WaitFor => WaitsForCatchUp ? RolloutFormat.CaughtUp
-        : RolloutFormat.ImpliesCatchUp(MaxOffline is not null, Gate) ? RolloutFormat.Started
-        : null;
+    /// <summary>The value of <c>wait-for</c>; null if it is <c>started</c>, and that is the default too.</summary>
+    private string? WaitFor
+    {
+        get
+        {
+            if (WaitsForCatchUp) return RolloutFormat.CaughtUp;
+            return RolloutFormat.ImpliesCatchUp(MaxOffline is not null, Gate) ? RolloutFormat.Started : null;
+        }
+    }
 
+    /// <summary>The entry's YAML, which omits the keys with a null value.</summary>
     public YamlMapping Written(Func<SimDuration, string> formatTime)
     {
         string? Time(SimDuration? length) => length is { } knownLength ? formatTime(knownLength) : null;

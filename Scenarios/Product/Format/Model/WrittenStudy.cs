@@ -4,8 +4,6 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>An <c>upgrade-study</c> as written, with its defaults. Shares are in millionths.</summary>
 /// <param name="Strategies">The strategies to compare.</param>
-/// <param name="Change">What the release changes.</param>
-/// <param name="Rollout">How nodes receive the release.</param>
 /// <param name="Restarts">The random restarts and outages; null for none.</param>
 /// <param name="Restores">The low-level <c>restores</c> section; null for none.</param>
 /// <param name="Joiners">The new nodes; null for none.</param>
@@ -14,7 +12,7 @@ internal sealed record WrittenStudy(
     SourcePosition At, IReadOnlyList<StrategySetup> Strategies, StudyChange Change, StudyRollout Rollout,
     StudyRestarts? Restarts, YamlMapping? Restores, StudyJoiners? Joiners, YamlMapping Operators)
 {
-    /// <summary>The keys of a scenario with this study, in which inputs find their values.</summary>
+    /// <summary>The study's YAML under the key <c>upgrade-study</c>, in which an <see cref="InputPath"/> finds its value.</summary>
     public required YamlMapping Keys { get; init; }
 
     /// <summary>A node's mean time online between two random restarts; null for none.</summary>
@@ -104,7 +102,7 @@ internal sealed record WrittenStudy(
 
     /// <summary>Whether <c>returns-with</c> decides a returning node's image.</summary>
     public bool ChoosesImage => Strategies.Contains(StrategySetup.Hcu) && Restarts is { For: not null } restarts
-        && restarts.Nodes?.Choice.Role is null or Role.Execution or Role.Verification;
+        && restarts.Nodes?.Choice.Role is (null or Role.Execution or Role.Verification);
 
     /// <summary>Whether the release can make a node diverge.</summary>
     public bool MayDiverge => Change.Bug is not null || ChangesResults;
@@ -145,7 +143,7 @@ internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
     /// <summary>Whether the release raises only the patch number.</summary>
     public bool IsPatch { get; init; }
 
-    /// <inheritdoc cref="Behaviour.ChangesSystemChunk"/>
+    /// <summary>Whether every block's system chunk changes, whatever the share of affected chunks.</summary>
     public bool ChangesSystemChunk { get; init; }
 }
 
@@ -190,7 +188,7 @@ internal sealed record StudyRollout(
     /// <summary>The late operators; null for none.</summary>
     public StudyLate? Late { get; init; }
 
-    /// <inheritdoc cref="Upgrades.Rollout.WaitsForCatchUp"/>
+    /// <summary>Whether a restarted node counts as back only once it has caught up.</summary>
     public bool WaitsForCatchUp { get; init; }
 
     /// <summary>Whether <c>wait-for</c> is written. A wait that is only implied lengthens a rollout that is too short

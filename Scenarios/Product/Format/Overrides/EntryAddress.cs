@@ -26,7 +26,8 @@ internal sealed record EntryAddress(Field? Kind, string Text = "")
         if (Text is "") return all;
         if (Named(Text) is [_, ..] named) return named;
         int dot = Text.LastIndexOf('.');
-        if (NumberOf(Text[(dot + 1)..]) is not (> 0 and var number)) return [];
+        int number = NumberOf(Text[(dot + 1)..]) ?? 0;
+        if (number == 0) return [];
         int[] counted = dot >= 0 ? Named(Text[..dot]) : NumberedEntries(items);
         return [.. counted.Skip(number - 1).Take(1).Intersect(all)];
 
@@ -41,13 +42,19 @@ internal sealed record EntryAddress(Field? Kind, string Text = "")
     public EntryAddress Resolve(IReadOnlyList<YamlNode> items, int index)
     {
         string number = FormattableString.Invariant($"{Array.IndexOf(NumberedEntries(items), index) + 1}");
+        // Try no text, then each of the entry's names, and fall back on its number.
         return NamesOf(items[index]).Prepend("").Select(text => this with { Text = text })
-            .FirstOrDefault(address => address.In(items) is [_], this with { Text = number });
+            .FirstOrDefault(address => address.In(items).Length == 1, this with { Text = number });
     }
 
     /// <summary>Whether both mean one entry in every list in which both are valid.</summary>
-    public bool IsLike(EntryAddress other) => this is (null, "") || other is (null, "")
-        || (Kind == other.Kind && (Text is "" ? "1" : Text) == (other.Text is "" ? "1" : other.Text));
+    public bool IsLike(EntryAddress other) =>
+        IsEmpty || other.IsEmpty || (Kind == other.Kind && TextOrFirst == other.TextOrFirst);
+
+    /// <summary>Whether the address says nothing, which is valid only in a list with one entry.</summary>
+    private bool IsEmpty => Kind is null && Text is "";
+
+    private string TextOrFirst => Text is "" ? "1" : Text;
 
     private int[] NumberedEntries(IReadOnlyList<YamlNode> items) =>
         Kind is null ? [.. Enumerable.Range(0, items.Count)] : OfKind(items);

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Reading;
 using static System.FormattableString;
 
@@ -7,6 +8,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Entry">The entry in which the path continues, if the key holds a list; otherwise null.</param>
 internal sealed record EntryStep(Field Field, EntryAddress? Entry = null)
 {
+    /// <summary>Whether the step leads to a node selector.</summary>
     public bool IsSelector =>
         (Entry is null ? Field.Shape : Field.Shape.EntryForm!).Forms.Contains(SelectorFormat.Section);
 
@@ -14,8 +16,7 @@ internal sealed record EntryStep(Field Field, EntryAddress? Entry = null)
         keys?.Find(Field.Key) is { } list ? Field.Shape.ListForm!.ItemsOf(list) : [];
 }
 
-/// <summary>A key inside a list's entry, such as <c>faults.crash.2.share</c> or <c>upgrade.images.v2.bugs.chance</c>.
-/// </summary>
+/// <summary>A key inside a list's entry, such as <c>faults.crash.2.share</c> or <c>upgrade.images.v2.bugs.chance</c>. It reads and replaces that value in a layer, which is the YAML mapping of a scenario, variant or set.</summary>
 /// <param name="steps">From a top-level input down to the value.</param>
 internal sealed class EntryKey(EntryStep[] steps)
 {
@@ -34,7 +35,7 @@ internal sealed class EntryKey(EntryStep[] steps)
     /// <summary>The outermost list.</summary>
     public InputPath List => field ??= new([.. steps[..(ListDepth + 1)].Select(step => step.Field)]);
 
-    /// <summary>The kind of that list's entry; null if the path does not tell.</summary>
+    /// <summary>The kind of that list's entry, from its address or from the next key; null if neither tells.</summary>
     public Field? Kind => steps[ListDepth].Entry!.Kind ?? steps[ListDepth].Field.Shape.EntryForm!.Kinds
         .Select(entry => entry.Kind).FirstOrDefault(kind => kind == steps[ListDepth + 1].Field);
 
@@ -50,10 +51,16 @@ internal sealed class EntryKey(EntryStep[] steps)
     /// <summary>Unlike the scenario's own entry, an override may select no node.</summary>
     public YamlShape Shape => IsSize && Leaf.Key is Count ? Scalars.Whole(0, 10_000) : Leaf.Shape;
 
-    public string Label =>
-        Analysis.Report.MetricFormatter.Capitalized(steps[0].Entry is { Kind: { } kind, Text: var number }
-        ? LabelOf(kind) + (number is "" ? "" : $" of entry {number}")
-        : AdoptionLabel ?? string.Join('.', WordsFrom(ListDepth)));
+    /// <summary>The key's name on axes and sliders.</summary>
+    public string Label
+    {
+        get
+        {
+            if (steps[0].Entry is not { Kind: { } kind, Text: var number })
+                return MetricFormatter.Capitalized(AdoptionLabel ?? string.Join('.', WordsFrom(ListDepth)));
+            return MetricFormatter.Capitalized(LabelOf(kind) + (number is "" ? "" : $" of entry {number}"));
+        }
+    }
 
     /// <summary>The label if the key says how many nodes take a live change or a rollout; otherwise null.</summary>
     private string? AdoptionLabel
@@ -62,19 +69,20 @@ internal sealed class EntryKey(EntryStep[] steps)
         {
             if (!IsSize || steps[ListDepth..] is not [{ Field.Key: "set-config" or "rollouts" } list, _, _])
                 return null;
-            if (list.Entry!.Text is "") return Root == SetConfigFormat.InSet ? "adoption" : "rollout size";
-            return $"{(Root == SetConfigFormat.InSet ? "adoption of change" : "size of rollout")} {list.Entry.Text}";
+            bool isLiveChange = Root == SetConfigFormat.InSet;
+            if (list.Entry!.Text is "") return isLiveChange ? "adoption" : "rollout size";
+            return $"{(isLiveChange ? "adoption of change" : "size of rollout")} {list.Entry.Text}";
         }
     }
 
+    /// <summary>The index of the step that holds the outermost list.</summary>
     private int ListDepth => Array.FindIndex(steps, step => step.Entry is not null);
 
     /// <summary>Whether a value of either key would replace that of the other, whatever the lists.</summary>
-    public bool Overlaps(EntryKey other) => HasKeysOf(other) && steps.Zip(other.Steps)
-        .All(pair => (pair.First.Entry, pair.Second.Entry) is not ({ } ownAddress, { } otherAddress)
-            || ownAddress.IsLike(otherAddress));
+    public bool Overlaps(EntryKey other) => HasKeysOf(other) && steps.Zip(other.Steps).All(pair =>
+        pair.First.Entry is null || pair.Second.Entry is null || pair.First.Entry.IsLike(pair.Second.Entry));
 
-    /// <summary>Whether one is the count and the other the share of the same selector.</summary>
+    /// <summary>Whether this key is a selector's count and the named input its share, or the reverse.</summary>
     public bool IsOtherSize(string name) =>
         IsSize && InputList.FindByName(name)?.Entry is { IsSize: true } other && other.Leaf != Leaf && Overlaps(other);
 
@@ -84,9 +92,9 @@ internal sealed class EntryKey(EntryStep[] steps)
     public bool HasKeysOf(EntryKey other) => steps.Zip(other.Steps).All(pair => pair.First.Field == pair.Second.Field
         || (IsSize && other.IsSize && (pair.First.Field, pair.Second.Field) == (Leaf, other.Leaf)));
 
-    /// <summary>This key of each entry of its kind in a top-level list.</summary>
-    public IEnumerable<EntryKey> EachIn(YamlMapping keys) =>
-        steps[0].Entry!.OfKind(steps[0].ItemsIn(keys)).Select(index => ForEntry(0, steps[0].ItemsIn(keys), index));
+    /// <summary>This key once for each entry of its kind in a layer's top-level list, with that entry's address.</summary>
+    public IEnumerable<EntryKey> EachIn(YamlMapping keys) => steps[0].Entry!.OfKind(steps[0].ItemsIn(keys))
+        .Select(index => ForEntry(depth: 0, steps[0].ItemsIn(keys), index));
 
     /// <summary>The value in a layer's own list; null if that lacks the key, or a single such entry.</summary>
     public YamlNode? ValueIn(YamlMapping keys) => steps[..^1].Aggregate((YamlMapping?)keys, Descend)?.Find(Leaf.Key);
@@ -120,8 +128,12 @@ internal sealed class EntryKey(EntryStep[] steps)
         {
             string key = steps[depth].Field.Key;
             if (depth == steps.Length - 1)
-                return !IsSize ? section.With(key, value)
-                    : section.With(key, value).With(key is Count ? Share : Count, null) with { At = value.At };
+            {
+                if (!IsSize) return section.With(key, value);
+                string counterpart = key is Count ? Share : Count;
+                return section.With(key, value).With(counterpart, null) with { At = value.At };
+            }
+
             if (places[depth] is not { } place)
                 return section.With(key, PutFrom(depth + 1, section.Find(key) as YamlMapping ?? new(value.At, [])));
             return section.With(key, new YamlList(section.Find(key)!.At, [.. steps[depth].ItemsIn(section)
@@ -162,13 +174,17 @@ internal sealed class EntryKey(EntryStep[] steps)
     {
         (string list, EntryAddress address) = (steps[depth].Field.Key, steps[depth].Entry!);
         IReadOnlyList<YamlNode> items = steps[depth].ItemsIn(section);
-        int[] found = address.In(items), suggested = found is [] ? address.OfKind(items) : found;
+        int[] found = address.In(items);
+        int[] suggested = found is [] ? address.OfKind(items) : found;
         string start = $"'{Path}' changes an entry of '{list}', and {owner} has";
         if (suggested is [])
             return $"{start} {(address.Kind is { } kind ? $"no '{kind.Key}'" : "none")} there; add one{Example(depth)}";
-        string has = address.Kind is not null ? Invariant($"{suggested.Length} with '{address.Kind.Key}'")
-            : found is [] ? $"no entry '{address.Text}' there"
-            : Invariant($"{found.Length} that match");
+        string has = (address.Kind, found.Length) switch
+        {
+            (not null, _) => Invariant($"{suggested.Length} with '{address.Kind.Key}'"),
+            (null, 0) => $"no entry '{address.Text}' there",
+            _ => Invariant($"{found.Length} that match"),
+        };
         return $"{start} {has}; write " + string.Join(" or ", suggested.Take(3)
             .Select(index => Invariant($"'{ForEntry(depth, items, index).Path}' for line {items[index].At.Line}")));
     }

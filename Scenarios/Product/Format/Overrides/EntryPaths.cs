@@ -2,23 +2,19 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>
-/// Parses and lists the paths of keys inside list entries, such as <c>faults.crash.2.share</c>. It uses only the
-/// schema, so it does not know whether a scenario has such an entry.
-/// </summary>
+/// <summary>Parses and lists the paths of keys inside list entries, such as <c>faults.crash.2.share</c>. It uses only the schema, so it does not know whether a scenario has such an entry. A path is an array of steps, one per key. After a list's key, an address picks the entry: by kind (<c>crash</c>), name or number.</summary>
 internal static class EntryPaths
 {
     private const int MaxWords = 20;
 
-    /// <summary>The keys of each kind of fault and Byzantine behaviour, whose paths' ends are short names too.
-    /// </summary>
+    /// <summary>The keys of each kind of fault and Byzantine behaviour, outside nested lists. They are listed among the inputs, so that the ends of their paths serve as short names.</summary>
     public static IReadOnlyList<EntryKey> OfTroubles => field ??=
     [
         .. InjectedFaults.Lists.SelectMany(list => Inside([new(list)]))
             .Where(key => key.Steps.Count(step => step.Entry is not null) == 1),
     ];
 
-    /// <summary>What a short name may leave out: the sections around a list.</summary>
+    /// <summary>The sections around each list, such as <c>upgrade.</c>, which a short name may leave out.</summary>
     private static string[] Prefixes => field ??=
     [
         .. InputList.All.Where(input => input.Entry is null && input.Field.Shape.EntryForm is not null)
@@ -32,25 +28,27 @@ internal static class EntryPaths
     /// </summary>
     public static EntryKey? FindByName(string name)
     {
-        if (name.Split('.') is not { Length: > 1 and <= MaxWords } words || words.Contains("")) return null;
+        string[] words = name.Split('.');
+        if (words.Length is < 2 or > MaxWords || words.Contains("")) return null;
         IEnumerable<string> lists = InjectedFaults.Lists
             .Where(list => list.Shape.EntryForm!.Kinds.Any(entry => entry.Kind.Key == words[0]))
             .Select(list => list.Key);
-        return Prefixes.Prepend("").Concat(lists.Select(list => $"{list}."))
-            .SelectMany(prefix => Parse(OverrideLayer.Inputs, (prefix + name).Split('.')))
+        IEnumerable<string> omittedPrefixes = Prefixes.Prepend("").Concat(lists.Select(list => $"{list}."));
+        return omittedPrefixes.SelectMany(prefix => Parse(OverrideLayer.Inputs, (prefix + name).Split('.')))
             .Where(HasEntry).Select(steps => new EntryKey(steps)).FirstOrDefault();
     }
 
-    /// <summary>The keys of entries at or below a path. Those of its lists are addressed by kind, or by nothing.
-    /// </summary>
+    /// <summary>The keys inside list entries at or below a path. Entries are addressed by kind, or not at all.</summary>
     public static IEnumerable<EntryKey> Inside(EntryStep[] path) => Below(path[^1].Field)
         .Select(EntryStep[] (tail) => [.. path[..^1], .. tail]).Where(HasEntry).Select(steps => new EntryKey(steps));
 
     private static bool HasEntry(EntryStep[] steps) => steps.Any(step => step.Entry is not null);
 
+    /// <summary>The keys that a value has as a section, without those of list entries.</summary>
     private static IEnumerable<Field> KeysIn(Field section) =>
         section.Shape.Forms.Where(form => form != section.Shape.EntryForm).SelectMany(form => form.Fields);
 
+    /// <summary>Every path that starts at a key: itself, those through its section, and those through its list's entries.</summary>
     private static IEnumerable<EntryStep[]> Below(Field key)
     {
         yield return [new(key)];
@@ -59,11 +57,12 @@ internal static class EntryPaths
         foreach ((Field kind, IEnumerable<Field> beside) in entry.Kinds)
         {
             foreach (EntryStep[] tail in beside.Prepend(kind).SelectMany(Below))
-                yield return [new(key, new(kind)), .. tail];
+                yield return [new(key, new EntryAddress(kind)), .. tail];
         }
 
         if (entry.Kinds.Any()) yield break;
-        foreach (EntryStep[] tail in entry.Fields.SelectMany(Below)) yield return [new(key, new(Kind: null)), .. tail];
+        foreach (EntryStep[] tail in entry.Fields.SelectMany(Below))
+            yield return [new(key, new EntryAddress(Kind: null)), .. tail];
     }
 
     /// <summary>All readings of some words, those with the shortest addresses first. A name may contain dots.</summary>
@@ -80,12 +79,12 @@ internal static class EntryPaths
 
     private static IEnumerable<EntryStep[]> ParseKind(Field list, YamlShape entry, string[] words)
     {
-        string number = EntryAddress.NumberOf(words.ElementAtOrDefault(1)) is null ? "" : words[1];
-        string[] rest = words[(number is "" ? 1 : 2)..];
+        bool hasNumber = EntryAddress.NumberOf(words.ElementAtOrDefault(1)) is not null;
+        (string number, string[] rest) = hasNumber ? (words[1], words[2..]) : ("", words[1..]);
         return from pair in entry.Kinds
                where pair.Kind.Key == words[0]
                from tail in ParseBelow(pair.Kind, rest).Concat(Parse(pair.Beside, rest))
-               select (EntryStep[])[new(list, new(pair.Kind, number)), .. tail];
+               select (EntryStep[])[new(list, new EntryAddress(pair.Kind, number)), .. tail];
     }
 
     private static IEnumerable<EntryStep[]> ParseName(Field list, YamlShape entry, string[] words) =>
@@ -93,5 +92,5 @@ internal static class EntryPaths
         let text = string.Join('.', words[..length])
         where text is "" || EntryAddress.NumberOf(text) is not null || EntryAddress.HasNames(entry)
         from tail in Parse(entry.Fields, words[length..])
-        select (EntryStep[])[new(list, new(null, text)), .. tail];
+        select (EntryStep[])[new(list, new EntryAddress(Kind: null, text)), .. tail];
 }

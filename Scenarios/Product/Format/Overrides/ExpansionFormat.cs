@@ -7,13 +7,14 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="DefaultMetrics">The primary metrics that the study had without <c>decides</c>.</param>
 internal sealed record WrittenExpansion(IReadOnlyList<StudyArm> Arms, IReadOnlyList<string> DefaultMetrics);
 
-/// <summary>The scenario key <c>expanded</c>, by which a study and its expansion get the same Answer.</summary>
+/// <summary>The scenario key <c>expanded</c>, which <c>plan --expand</c> writes when it rewrites an upgrade study as ordinary keys. It records the arm (strategy and sweep levels) that each set was, so that both get the same Answer.</summary>
 internal static class ExpansionFormat
 {
-    private static readonly Field<string> Set = new("set", Applies.Always, Scalars.SetName, "The arm's set.", true);
+    private static readonly Field<string> Set = new("set", Applies.Always, Scalars.SetName, "The arm's set.",
+        isRequired: true);
 
     private static readonly Field<string> Strategy =
-        new("strategy", Applies.Always, Scalars.Name, "Its strategy in the study.", true);
+        new("strategy", Applies.Always, Scalars.Name, "Its strategy in the study.", isRequired: true);
 
     private static readonly Field<string> Series =
         new("series", Applies.Always, Scalars.Text, "Its line in the study's sweep. Default the set.");
@@ -26,7 +27,7 @@ internal static class ExpansionFormat
     private static readonly Field<IReadOnlyList<StudyArm>> Arms = new("arms", Applies.Always,
         new ListShape<StudyArm>("a list of arms",
             new Section<StudyArm>("an arm", [Set, Strategy, Series, Levels], ReadArm), 1, SetFormat.Max),
-        "What each set was in the study.", true);
+        "What each set was in the study.", isRequired: true);
 
     private static readonly Field<IReadOnlyList<string>> DefaultMetrics = new("default-metrics", Applies.Always,
         new ListShape<string>("a list of metrics", AmountFormat.Metric, 0, 10),
@@ -39,7 +40,6 @@ internal static class ExpansionFormat
             + "only while it lists every set, with the same factors.");
 
     /// <summary>The YAML value for <see cref="Key"/>.</summary>
-    /// <param name="keys">The study's expansion.</param>
     public static YamlMapping Written(Scenario study, YamlMapping keys) => Yaml.Mapping(
         (Arms.Key, study.Arms.Select(WriteArm)),
         (DefaultMetrics.Key, study.Criteria.Written is [] ? keys.Find("decides") : null));
@@ -55,10 +55,13 @@ internal static class ExpansionFormat
         return fits ? written with { Arms = arms } : null;
     }
 
-    private static YamlMapping WriteArm(StudyArm arm) => Yaml.Mapping((Set.Key, Yaml.Quoted(arm.Set)),
-        (Strategy.Key, arm.Strategy), (Series.Key, arm.Factors is [] ? null : Yaml.Quoted(arm.Series)),
-        (Levels.Key, arm.Factors is [] ? null
-            : Yaml.Mapping([.. arm.Factors.Select(level => (level.Factor, (object?)level.Text.Trim('"', '\'')))])));
+    private static YamlMapping WriteArm(StudyArm arm)
+    {
+        if (arm.Factors is []) return Yaml.Mapping((Set.Key, Yaml.Quoted(arm.Set)), (Strategy.Key, arm.Strategy));
+        (string, object?)[] levels = [.. arm.Factors.Select(level => (level.Factor, level.Text.Trim('"', '\'')))];
+        return Yaml.Mapping((Set.Key, Yaml.Quoted(arm.Set)), (Strategy.Key, arm.Strategy),
+            (Series.Key, Yaml.Quoted(arm.Series)), (Levels.Key, Yaml.Mapping(levels)));
+    }
 
     private static StudyArm ReadArm(SectionReader at)
     {
@@ -66,7 +69,7 @@ internal static class ExpansionFormat
         YamlEntry[] levels = [.. at.Or(Levels, []).Select(level =>
             new YamlEntry(level.Key with { Text = SweepFormat.Parameter.Read(level.Key) }, level.Value))];
 
-        // The name of a study's only line is no part of its sets' names.
+        // A sweep's line (series) is a prefix of its sets' names, unless it is the study's only line.
         string[] parts = set.StartsWith(series, StringComparison.Ordinal) ? series.Split('+') : [];
         return new StudyArm(set, set, at.Get(Strategy))
         {

@@ -4,13 +4,13 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>The faults, Byzantine nodes and random outages of one set under some model variants.</summary>
 /// <remarks>A set's list replaces the scenario's, paths change its entries, and then the variants add theirs.</remarks>
-/// <param name="Keys">All three, as a scenario would write them.</param>
+/// <param name="Keys">The YAML keys <c>faults</c>, <c>liars</c> and <c>outages</c>, as a scenario would write them.</param>
 internal sealed record InjectedFaults(
     YamlMapping Keys, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenByzantine> Liars, WrittenOutage? Outages)
 {
     public static readonly IReadOnlyList<Field> Lists = [OverrideLayer.Faults, OverrideLayer.Liars];
 
-    /// <summary>Whether a layer overrides any of them.</summary>
+    /// <summary>Whether a scenario's, variant's or set's keys override the faults, Byzantine nodes or outages.</summary>
     public static bool AreIn(YamlMapping layer) => OverrideLayer.EnvironmentIn(layer).Entries
         .Any(entry => entry.Key.Text.Split('.')[0] is "faults" or "liars" or "outages");
 
@@ -23,9 +23,13 @@ internal sealed record InjectedFaults(
         YamlNode? outages = OutagesOf(profile,
             [text.Source, .. variants.Select(variant => variant.Model), set?.Environment]);
         if (outages is YamlMapping keys && keys.Entries.Count < OutageFormat.Section.Fields.Count)
+        {
+            string sweepAdvice = text.Expanded is null ? ""
+                : $", or sweep '{RestartFormat.ForAlias}' with '{RestartFormat.Example}' in the 'upgrade-study'";
             throw keys.At.Error("the scenario has no 'outages' to complete these keys; write 'outages: { of: { role: "
-                + "consensus }, every: 20m, for: 1m }'" + (text.Expanded is null ? ""
-                    : $", or sweep '{RestartFormat.ForAlias}' with '{RestartFormat.Example}' in the 'upgrade-study'"));
+                + "consensus }, every: 20m, for: 1m }'" + sweepAdvice);
+        }
+
         return new InjectedFaults(lists.With(OverrideLayer.Outages.Key, outages),
             [.. Entries(lists, OverrideLayer.Faults).Select(FaultFormat.Shape.Read)],
             [.. Entries(lists, OverrideLayer.Liars).Select(ByzantineFormat.Shape.Read)],
@@ -36,21 +40,21 @@ internal sealed record InjectedFaults(
     public static IEnumerable<WrittenFault> AllFaults(WrittenScenario text) =>
         AllEntries(text, OverrideLayer.Faults).Select(FaultFormat.Shape.Read);
 
-    /// <summary>The first of the three keys that any set has in the base case or under a condition; null for none.
-    /// </summary>
+    /// <summary>The first of <c>faults</c>, <c>liars</c> and <c>outages</c> that any set has in the base case or under a condition; null for none.</summary>
     public static string? FirstIn(WrittenScenario text)
     {
         if (Lists.FirstOrDefault(list => AllEntries(text, list).Any()) is { } used) return used.Key;
         string key = OverrideLayer.Outages.Key;
-        return text.Sets.Select(set => set.Environment).Concat(text.Conditions.Select(variant => variant.Model))
-            .Append(text.Source).Any(keys => keys?.Find(key) is { } node && !IsOff(node)) ? key : null;
+        IEnumerable<YamlMapping?> layers = text.Sets.Select(set => set.Environment)
+            .Concat(text.Conditions.Select(variant => variant.Model)).Append(text.Source);
+        return layers.Any(keys => keys?.Find(key) is { } node && !IsOff(node)) ? key : null;
     }
 
     /// <summary>A scenario's keys with these faults, Byzantine nodes and outages instead of its own.</summary>
     public YamlMapping Into(YamlMapping scenario) => Lists.Append(OverrideLayer.Outages)
         .Aggregate(scenario, (all, field) => all.With(field.Key, Keys.Find(field.Key)));
 
-    /// <summary>The same for a set, which gets <c>none</c> for what it lacks, so that it inherits nothing.</summary>
+    /// <summary>A set's keys with these faults, Byzantine nodes and outages, and <c>none</c> for each that is missing, so that it inherits nothing.</summary>
     public YamlMapping IntoSet(YamlMapping set) => Lists.Append(OverrideLayer.Outages).Aggregate(
         set, (all, field) => all.With(field.Key, Keys.Find(field.Key) ?? Yaml.Word(Field.None)));
 
@@ -65,21 +69,31 @@ internal sealed record InjectedFaults(
     private static IEnumerable<YamlMapping> Entries(YamlMapping? keys, Field list) =>
         keys?.Find(list.Key)?.Each.OfType<YamlMapping>() ?? [];
 
-    private static YamlMapping ListsOf(WrittenScenario text, WrittenSet? set, IReadOnlyList<ModelVariant> variants) =>
-        Lists.Aggregate(Yaml.Mapping(), (all, list) => all.With(list.Key, variants.Aggregate(
-            new ListEdits(set, variants).Find(list, text)?.Each.OfType<YamlMapping>() ?? [],
-            (lower, variant) => variant.Over(list.Key, lower))));
+    private static YamlMapping ListsOf(WrittenScenario text, WrittenSet? set, IReadOnlyList<ModelVariant> variants)
+    {
+        YamlMapping lists = Yaml.Mapping();
+        foreach (Field list in Lists)
+        {
+            IEnumerable<YamlMapping> entries =
+                new ListEdits(set, variants).Find(list, text)?.Each.OfType<YamlMapping>() ?? [];
+            foreach (ModelVariant variant in variants) entries = variant.Over(list.Key, entries);
+            lists = lists.With(list.Key, entries);
+        }
+
+        return lists;
+    }
 
     private static bool IsOff(YamlNode outages) =>
         outages is YamlScalar word && Suggestions.IsSame(word.Text, Field.None);
 
-    /// <param name="layers">The scenario first.</param>
+    /// <param name="layers">In ascending precedence, the scenario first.</param>
     private static YamlNode? OutagesOf(Profile profile, YamlMapping?[] layers)
     {
         Field field = OverrideLayer.Outages;
         YamlNode? merged = layers[0]?.Find(field.Key);
         foreach (YamlNode upper in layers.Skip(1).Select(keys => keys?.Find(field.Key)).OfType<YamlNode>())
         {
+            // A word instead of a mapping stands for the profile's outages.
             YamlNode? lower = merged is YamlScalar ? profile.OutageKeys : merged;
             merged = lower is null ? upper : field.Shape.Merge(lower, upper);
             if (IsOff(merged) || ListEdits.SelectsNobody((merged as YamlMapping)?.Find("of"))) merged = null;

@@ -3,7 +3,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The one list of inputs that sets, sweeps, conditions, maps, searches and sliders can vary.</summary>
+/// <summary>The one list of inputs that sets, sweeps, conditions, maps, searches and sliders can vary. An input is found by its path, a declared short name, or an ending of its path that no other input has.</summary>
 internal static class InputList
 {
     /// <summary>The scenario's keys that no layer can override, each with the reason that users see.</summary>
@@ -82,13 +82,17 @@ internal static class InputList
         .Select(entry => $"all sets share '{entry.Path}', as {entry.Because}; write a scenario for each value")
         .FirstOrDefault();
 
-    /// <summary>The inputs that are no copies, or else all of them.</summary>
+    /// <summary>The inputs without those that repeat another inside a release or a scripted upgrade, unless all do.</summary>
     private static InputPath[] PreferOriginals(IEnumerable<InputPath> inputs) =>
-        [.. inputs.GroupBy(input => input.IsCopy).MinBy(kind => kind.Key)!];
+        inputs.All(input => input.IsCopy) ? [.. inputs] : [.. inputs.Where(input => !input.IsCopy)];
 
-    private static IEnumerable<InputPath> Below(Field[] chain) => chain[^1].Shape.Forms
-        .Where(_ => !OverrideLayer.IsReplacedWhole(chain[0])).SelectMany(form => form.Fields)
-        .SelectMany(inner => Below([.. chain, inner])).Prepend(new InputPath(chain));
+    private static IEnumerable<InputPath> Below(Field[] chain)
+    {
+        InputPath input = new(chain);
+        if (OverrideLayer.IsReplacedWhole(input.Root)) return [input];
+        IEnumerable<Field> innerKeys = input.Field.Shape.Forms.SelectMany(form => form.Fields);
+        return innerKeys.SelectMany(inner => Below([.. chain, inner])).Prepend(input);
+    }
 
     private static InputPath? FindEntry(string name) => EntryPathCache.GetValueOrDefault(name)
         ?? (EntryPaths.FindByName(name) is { } key ? EntryPathCache.GetOrAdd(name, InputPath.Of(key)) : null);
@@ -113,8 +117,8 @@ internal static class InputList
         if (input.IsScripted && InStudies.Any(path => path.Field.Synonyms.Contains(name)))
             return true;
         if (CountKey.MeantBy(name) is { } count) return count.Field != input.Field;
-        return ScenarioFormat.Section.Fields.Concat(SetFormat.Section.Fields).Concat(VariantFormat.Section.Fields)
-                .Any(key => key.Key == name)
-            || ByLastWord[name].Any(other => other.Field.Key.Length > name.Length);
+        bool isTopLevelKey = ScenarioFormat.Section.Fields.Concat(SetFormat.Section.Fields)
+            .Concat(VariantFormat.Section.Fields).Any(key => key.Key == name);
+        return isTopLevelKey || ByLastWord[name].Any(other => other.Field.Key.Length > name.Length);
     }
 }

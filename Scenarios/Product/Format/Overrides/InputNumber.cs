@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>A numeric value of an input, without its spelling: <c>1Gbps</c> equals <c>1000Mbps</c>.</summary>
-/// <param name="Unit">One for each kind of quantity; empty for a plain number.</param>
+/// <param name="Unit">One for each kind of quantity: ns, Mbps, B, % or x; empty for a plain number.</param>
 internal readonly record struct InputNumber(decimal Amount, string Unit)
 {
     private const string Time = "ns";
@@ -27,13 +27,13 @@ internal readonly record struct InputNumber(decimal Amount, string Unit)
     public string Text => IsDuration ? GoDuration.FormatFlag(new SimDuration((long)Amount))
         : FormattableString.Invariant($"{Amount:0.############}{Unit}");
 
-    /// <summary>Null for a word, a period or a section.</summary>
+    /// <summary>Parses a number, percentage, factor, duration, bandwidth or size; null for a word, period or section.</summary>
     public static InputNumber? Of(YamlNode? value)
     {
         if (value is not YamlScalar { Text: [(>= '0' and <= '9') or '-' or '+' or '.', ..] text }) return null;
-        GroupCollection parts = Regex.Match(text, @"^(.*?) ?([%x]?)\z").Groups;
-        if (decimal.TryParse(parts[1].Value, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal plain))
-            return new InputNumber(plain, parts[2].Value);
+        GroupCollection parts = Regex.Match(text, @"^(?<n>.*?) ?(?<unit>[%x]?)\z").Groups;
+        if (decimal.TryParse(parts["n"].Value, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal plain))
+            return new InputNumber(plain, parts["unit"].Value);
         if (Durations.Takes(value)) return new InputNumber(Durations.Read(value).Nanoseconds, Time);
         if (Scalars.Rate.Takes(value)) return new InputNumber(Scalars.Rate.Read(value) / 1_000_000m, "Mbps");
         return Scalars.Size.Takes(value) ? new InputNumber(Scalars.Size.Read(value), "B") : null;

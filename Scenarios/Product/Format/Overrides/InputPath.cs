@@ -20,9 +20,14 @@ internal sealed class InputPath(Field[] chain)
     public string Path { get; } = string.Join('.', chain.Select(candidate => candidate.Key));
 
     /// <summary>Its path in a scenario or model variant.</summary>
-    public string ScenarioPath => Count is { } count ? $"{ModelFormat.Nodes.Key}.{NodesFormat.NameOf(count.Role)}"
-        : IsParameter ? $"{ModelFormat.Parameters.Key}.{Path}"
-        : Path;
+    public string ScenarioPath
+    {
+        get
+        {
+            if (Count is { } count) return $"{ModelFormat.Nodes.Key}.{NodesFormat.NameOf(count.Role)}";
+            return IsParameter ? $"{ModelFormat.Parameters.Key}.{Path}" : Path;
+        }
+    }
 
     /// <summary>The entry of a list that it belongs to; null for other inputs.</summary>
     public EntryKey? Entry { get; private init; }
@@ -35,10 +40,8 @@ internal sealed class InputPath(Field[] chain)
     public IEnumerable<string> Endings => ScenarioPath.Index().Where(letter => letter.Item is '.')
         .Select(dot => ScenarioPath[(dot.Index + 1)..]).Union(Flag is null ? [] : [Flag]);
 
-    public string Label =>
-        Field.Label ?? (UsesOwnKey ? Field.Key : Analysis.Report.MetricFormatter.Capitalized(string.Join(": ",
-        chain.Skip(Root.Key is "processing" or "outages" ? 0 : 1)
-            .Select(candidate => candidate.Key.Replace('-', ' ')))));
+    /// <summary>Its name on axes and sliders: the declared label, its key, or else its path in words.</summary>
+    public string Label => Field.Label ?? (UsesOwnKey ? Field.Key : PathInWords);
 
     public bool BelongsToStudy => Root == StudyFormat.InSet;
 
@@ -75,16 +78,15 @@ internal sealed class InputPath(Field[] chain)
         : RoleFlag.All.FirstOrDefault(flag => flag.Field == Field && !IsCopy && flag.Words is [])?.Name;
 
     /// <summary>Its binding, if it is a flag, a constant or a rule of consensus; otherwise null.</summary>
-    public Setting<Parameters>? Setting => !IsParameter ? null : ParameterFormat.FlagSettings
-        .Concat(ParameterFormat.ConstantSettings).Concat(RulesFormat.All)
-        .FirstOrDefault(setting => setting.Field == Field);
+    public Setting<Parameters>? Setting => !IsParameter ? null
+        : ParameterFormat.FlagSettings.Concat(ParameterFormat.ConstantSettings).Concat(RulesFormat.All)
+            .FirstOrDefault(setting => setting.Field == Field);
 
     public bool AppliesToOrderings => BelongsToStudy && chain.Skip(1).All(candidate => candidate.AppliesToOrderings);
 
     /// <summary>Why the input cannot be varied by a single value; null if it can.</summary>
-    public string? Refusal => field ??= chain.Select(candidate => candidate.SharedBecause is { } why
-        ? $"it cannot differ between sets, as {why}; write a scenario for each value"
-        : candidate.OnlyInSets).OfType<string>().FirstOrDefault() ?? WhyNoSingleValue();
+    public string? Refusal =>
+        field ??= chain.Select(DeclaredRefusal).OfType<string>().FirstOrDefault() ?? WhyNoSingleValue();
 
     /// <summary>The inputs inside this one that can be varied.</summary>
     public IEnumerable<InputPath> Parts =>
@@ -105,17 +107,27 @@ internal sealed class InputPath(Field[] chain)
     /// </summary>
     private bool UsesOwnKey => chain is [_] or [{ Key: "epoch" or "protocol" or "constants" }, { Key: not "leaders" }];
 
+    private string PathInWords
+    {
+        get
+        {
+            IEnumerable<Field> named = Root.Key is "processing" or "outages" ? chain : chain.Skip(1);
+            return Analysis.Report.MetricFormatter.Capitalized(
+                string.Join(": ", named.Select(key => key.Key.Replace('-', ' '))));
+        }
+    }
+
     private string?[] ShortNames =>
         IsScripted ? [] : [UsesOwnKey || IsRule ? Field.Key : Field.Alias, Field.Range?.Name];
 
-    /// <inheritdoc cref="InputList.FindByName"/>
+    /// <summary>The input with exactly this path or short name; null if there is none.</summary>
     public static InputPath? FindByName(string name) => InputList.FindByName(name);
 
     public static InputPath Of(EntryKey key) => new(
         [new Field<YamlNode>(key.Path, Applies.Always, new UnreadShape(key.Shape), "") { Label = key.Label }])
     { Entry = key };
 
-    /// <summary>A row of this table; null if the input is none that merges by row.</summary>
+    /// <summary>A row of this input, if it is a table that is merged row by row; otherwise null.</summary>
     public InputPath? Row(string name) => Field.Rows is { } rows ? new([.. chain, rows.Named(name)]) : null;
 
     /// <summary>A planned set's value in one spelling; null if neither a layer nor a default gives one.</summary>
@@ -123,9 +135,8 @@ internal sealed class InputPath(Field[] chain)
     {
         if (Setting is { } setting) return setting.TextIn(set.Parameters);
         if (Field == EpochFormat.TargetViewTime) return GoDuration.FormatFlag(set.Epoch.TargetView);
-        YamlNode? value = Entry is not null && set.InjectedFaults is { } faults
-            && Entry.ValueIn(faults.Keys) is { } edited ? edited
-            : ValueIn(Overrides.Merged(set.Inherited, set.Written!.Keys));
+        YamlNode? editedFault = set.InjectedFaults is { } faults ? Entry?.ValueIn(faults.Keys) : null;
+        YamlNode? value = editedFault ?? ValueIn(Overrides.Merged(set.Inherited, set.Written!.Keys));
         return value is null ? null : InputNumber.Of(value)?.Text ?? FlowText.Inner(value);
     }
 
@@ -138,8 +149,7 @@ internal sealed class InputPath(Field[] chain)
             Entries = [.. mapping.Entries.Select(entry => entry.Key.Text is "sigma" ? entry
                 : entry with { Value = Scaled(entry.Value, scale) })],
         },
-        _ => Yaml.At(node.At, RestoreFormat.Ages.Read(node) is var (from, to) && from == to ? scale(to)
-            : Scalars.Short($"{GoDuration.Format(scale(from))}..{GoDuration.Format(scale(to))}"))!,
+        _ => Yaml.At(node.At, ScaledRange(RestoreFormat.Ages.Read(node), scale))!,
     };
 
     public bool Contains(InputPath other) => other.Path.StartsWith(Path, StringComparison.Ordinal)
@@ -173,9 +183,11 @@ internal sealed class InputPath(Field[] chain)
         (YamlNode? node, bool isReached) = Descend(keys, DefaultOf);
         return isReached ? node : Yaml.Word(Field.None);
 
-        YamlNode? DefaultOf(Field field) => field.Default is not { } text ? EntryValueIn(keys)
-            : text[0] is '{' or '[' ? YamlText.Parse(new InputFile(field.Key, [], text))
-            : Yaml.Word(text);
+        YamlNode? DefaultOf(Field field)
+        {
+            if (field.Default is not { } text) return EntryValueIn(keys);
+            return text[0] is '{' or '[' ? YamlText.Parse(new InputFile(field.Key, [], text)) : Yaml.Word(text);
+        }
     }
 
     /// <summary>
@@ -189,12 +201,14 @@ internal sealed class InputPath(Field[] chain)
         && Field.Default is not Field.None && Field.Stops?.Contains(Field.None) is true;
 
     /// <summary>A layer with this input's value; null removes it.</summary>
-    public YamlMapping Put(YamlMapping keys, YamlNode? value) =>
-        IsRule && value is YamlScalar word ? RulesFormat.Put(keys, Field.Key, word)
-        : WithoutOtherSize(keys, value)
-            .Put(value, [.. chain.SkipLast(TurnsOff(value) ? 1 : 0).Select(field => field.Key)]);
+    public YamlMapping Put(YamlMapping keys, YamlNode? value)
+    {
+        if (IsRule && value is YamlScalar word) return RulesFormat.Put(keys, Field.Key, word);
+        Field[] target = TurnsOff(value) ? chain[..^1] : chain;
+        return WithoutOtherSize(keys, value).Put(value, [.. target.Select(field => field.Key)]);
+    }
 
-    /// <summary>The same for a scenario or model variant.</summary>
+    /// <summary>A scenario or model variant with this input's value; null removes it.</summary>
     public YamlMapping PutInScenario(YamlMapping keys, YamlNode? value)
     {
         if (Count is not null) return keys.Put(value, ScenarioPath.Split('.'));
@@ -202,6 +216,14 @@ internal sealed class InputPath(Field[] chain)
         string section = ModelFormat.Parameters.Key;
         return keys.With(section, Put(keys.Find(section) as YamlMapping ?? new(value?.At ?? keys.At, []), value));
     }
+
+    private static string? DeclaredRefusal(Field key) => key.SharedBecause is { } why
+        ? $"it cannot differ between sets, as {why}; write a scenario for each value"
+        : key.OnlyInSets;
+
+    private static object ScaledRange((SimDuration From, SimDuration To) range, Func<SimDuration, SimDuration> scale) =>
+        range.From == range.To ? scale(range.To)
+            : Scalars.Short($"{GoDuration.Format(scale(range.From))}..{GoDuration.Format(scale(range.To))}");
 
     /// <summary>A selector's share replaces its count, and the reverse.</summary>
     private YamlMapping WithoutOtherSize(YamlMapping keys, YamlNode? value) =>
@@ -215,9 +237,11 @@ internal sealed class InputPath(Field[] chain)
     {
         if (Field.Rows is { } rows) return $"it is a table; name one of its rows, as in {Path}.{rows.Example}";
         if (Field.Shape.Forms.Any(form => form.Fields.Count == 0)) return null;
-        if ((Parts.FirstOrDefault(inputPath => inputPath.Path.EndsWith($"{Field.Key}.share", StringComparison.Ordinal))
-            ?? Parts.FirstOrDefault()) is { } part)
-            return $"it is a section; name one of its keys, such as {part.Path}";
+        // The example prefers a share, which is what users most often vary.
+        InputPath? part = Parts.FirstOrDefault(
+            inputPath => inputPath.Path.EndsWith($"{Field.Key}.share", StringComparison.Ordinal));
+        part ??= Parts.FirstOrDefault();
+        if (part is not null) return $"it is a section; name one of its keys, such as {part.Path}";
         if ((EntryKeys.FirstOrDefault(key => key.IsSize) ?? EntryKeys.FirstOrDefault()) is { } inner)
             return $"it is a list or section; name a key such as {inner.Path}, or write one of 'sets' for each value";
         return "it is a list or table; write one of 'sets' for each value";

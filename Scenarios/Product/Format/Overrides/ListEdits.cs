@@ -2,9 +2,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Applies the changes that a set and some model variants make to single entries of lists.</summary>
-/// <remarks>A layer that replaces a list discards the changes below it. Addresses refer to the list before any change.
-/// </remarks>
+/// <summary>Applies the edits that a set and some model variants make to single entries of lists, such as <c>faults.crash.2.share: 5%</c>. A layer is the YAML mapping of one of them.</summary>
+/// <remarks>A layer that replaces a list discards the edits below it. Addresses refer to the list before any edit.</remarks>
 /// <param name="set">Null for the sets that change nothing.</param>
 /// <param name="variants">In ascending precedence.</param>
 internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> variants)
@@ -44,9 +43,10 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
         bool IsIn(YamlMapping layer) => list.WrittenIn(layer) is { IsNull: false };
         (YamlMapping keys, string owner) =
             IsIn(SetLayer) ? (SetLayer, $"set '{set!.Series ?? set.Name}'") : (inherited, "the scenario");
+        int lastLayerWithList = Array.FindLastIndex(LayersInOrder, IsIn);
         Edit[] edits =
         [
-            .. from layer in LayersInOrder.Skip(Array.FindLastIndex(LayersInOrder, IsIn))
+            .. from layer in LayersInOrder.Skip(lastLayerWithList)
                from edit in In(layer)
                where edit.Key.List.Path == list.Path
                select new Edit(edit.Key, edit.Value, edit.Key.PlacesIn(keys, edit.Value.At, owner)),
@@ -76,11 +76,12 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
     private static YamlMapping Applied(YamlMapping keys, Edit edit)
     {
         YamlMapping edited = edit.Key.Put(keys, edit.Value, edit.Places);
-        if (edit.SectionsIn(keys)[^2] is not { Entries.Count: > 1 } before || !SelectorFormat.Group.IsSetIn(before)
-            || edit.Key.Leaf == SelectorFormat.Group) return edited;
-        YamlMapping after = edit.SectionsIn(edited)[^2]!;
+        YamlMapping? before = edit.EnclosingSectionIn(keys);
+        bool definesGroup = before is { Entries.Count: > 1 } && SelectorFormat.Group.IsSetIn(before);
+        if (!definesGroup || edit.Key.Leaf == SelectorFormat.Group) return edited;
+        YamlMapping after = edit.EnclosingSectionIn(edited)!;
         return (YamlMapping)Rewritten(edited, node =>
-            SelectorFormat.Group.IsSetIn(node) && FlowText.Format(node) == FlowText.Format(before) ? after : node)!;
+            SelectorFormat.Group.IsSetIn(node) && FlowText.Format(node) == FlowText.Format(before!) ? after : node)!;
     }
 
     /// <summary>Leaves out the entries that now select no node.</summary>
@@ -94,7 +95,8 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
             if (selector < 0 || !SelectsNobody(sections[selector])) continue;
             if (SelectorFormat.Group.IsSetIn(sections[selector]))
                 throw edit.Value.At.Error("a group needs at least one node; write a set without its steps instead");
-            empty.Add(sections[Array.FindLastIndex(edit.Places[..selector], place => place is not null)]);
+            int entryDepth = Array.FindLastIndex(edit.Places[..selector], place => place is not null);
+            empty.Add(sections[entryDepth]);
         }
 
         return empty.Count == 0 ? keys : (YamlMapping)Rewritten(keys, node => empty.Contains(node) ? null : node)!;
@@ -112,14 +114,22 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
         var other => other,
     };
 
-    /// <param name="Places">See <see cref="EntryKey.PlacesIn"/>.</param>
+    /// <param name="Places">For each step of the key, the index of its list entry; null where the step has no list.</param>
     private sealed record Edit(EntryKey Key, YamlNode Value, int?[] Places)
     {
         /// <summary>Whether both set one value by other addresses, or one replaces a list that the other addresses.
         /// </summary>
-        public bool Hides(Edit other) => Key.HasKeysOf(other.Key)
-            && Places.Zip(other.Places).All(pair => pair is not ({ } index, { } otherIndex) || index == otherIndex)
-            && (!Key.Overlaps(other.Key) || Places.OfType<int>().Count() != other.Places.OfType<int>().Count());
+        public bool Hides(Edit other)
+        {
+            bool picksSameEntries = Key.HasKeysOf(other.Key) && Places.Zip(other.Places)
+                .All(pair => pair.First is null || pair.Second is null || pair.First == pair.Second);
+            return picksSameEntries && (!Key.Overlaps(other.Key) || ListCount != other.ListCount);
+        }
+
+        private int ListCount => Places.Count(place => place is not null);
+
+        /// <summary>The section or entry that holds the edited key.</summary>
+        public YamlMapping? EnclosingSectionIn(YamlMapping keys) => SectionsIn(keys)[^2];
 
         /// <summary>The section or entry to which each step leads.</summary>
         public YamlMapping?[] SectionsIn(YamlMapping? keys)

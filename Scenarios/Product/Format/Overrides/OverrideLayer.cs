@@ -20,9 +20,10 @@ internal static class OverrideLayer
 
     public static readonly Field<YamlNode> Outages = new("outages", Applies.Always,
         new UnreadShape(new EitherShape<string>("'none', 'ordinary', or a mapping with 'of', 'every' and 'for'",
-            Scalars.OneOf("'none' or 'ordinary'", [Field.None, "ordinary"]), null,
-            new MappedShape<WrittenOutage, string>(OutageFormat.Section, (outage, _) => outage.Written)
-            { Replaces = node => (node as YamlMapping)?.Entries.Count == OutageFormat.Section.Fields.Count })),
+            scalar: Scalars.OneOf("'none' or 'ordinary'", [Field.None, "ordinary"]),
+            list: null,
+            mapping: new MappedShape<WrittenOutage, string>(OutageFormat.Section, (outage, _) => outage.Written)
+            { Replaces = HasAllOutageKeys })),
         "Overrides the scenario's 'outages'; none removes them.");
 
     public static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults", Applies.Always,
@@ -54,9 +55,11 @@ internal static class OverrideLayer
     public static bool IsReplacedWhole(Field root) => root.OnlyInSets is not null;
 
     /// <summary>The key of a scenario under which a top-level input is written.</summary>
-    public static Field HomeOf(Field root) => ParameterFormat.Written.Contains(root) ? ModelFormat.Parameters
-        : CountKey.Fields.Contains(root) ? ModelFormat.Nodes
-        : root;
+    public static Field HomeOf(Field root)
+    {
+        if (ParameterFormat.Written.Contains(root)) return ModelFormat.Parameters;
+        return CountKey.Fields.Contains(root) ? ModelFormat.Nodes : root;
+    }
 
     /// <summary>The field of an <see cref="EntryKey"/>'s path; null for any other key.</summary>
     public static Field? EntryField(string key) => IsEntryPath(key) ? InputList.FindByName(key)?.Field : null;
@@ -66,27 +69,36 @@ internal static class OverrideLayer
         keys with { Entries = [.. keys.Entries.Where(entry => IsEntryPath(entry.Key.Text) && !entry.Value.IsNull)] };
 
     /// <summary>A layer's <see cref="Environment"/>, with its changes to the entries of any list.</summary>
-    public static YamlMapping EnvironmentIn(YamlMapping keys) => keys with
+    public static YamlMapping EnvironmentIn(YamlMapping keys)
     {
-        Entries = [.. new SectionReader(keys).Only(Environment).Entries.Where(entry =>
-            entry.Key.Text is "faults" or "liars" ? !entry.Value.IsNull : !entry.Value.SaysNothing),
-            .. EntryEdits(keys).Entries],
-    };
+        // An empty list of faults or liars is kept, as it removes the scenario's.
+        IEnumerable<YamlEntry> environment = new SectionReader(keys).Only(Environment).Entries.Where(entry =>
+            entry.Key.Text is "faults" or "liars" ? !entry.Value.IsNull : !entry.Value.SaysNothing);
+        return keys with { Entries = [.. environment, .. EntryEdits(keys).Entries] };
+    }
 
     /// <summary>A scenario whose sets, conditions and assumptions have each value in its place.</summary>
     public static YamlMapping NestedIn(YamlMapping scenario)
     {
-        YamlMapping nested = MapNamedEntries(MapNamedEntries(scenario, "sets", OfSet), "conditions", OfVariant);
+        YamlMapping nested = MapNamedEntries(scenario, "sets", OfSet);
+        nested = MapNamedEntries(nested, "conditions", OfVariant);
         return MapNamedEntries(nested, "assumed", assumption => MapNamedEntries(assumption, "instead", OfVariant));
     }
 
     /// <summary>A set with each value in its place. Unknown keys stay, for the reader to report.</summary>
     /// <exception cref="ScenarioException">An input has two values.</exception>
-    public static YamlMapping OfSet(YamlMapping written) =>
-        Relocated(Flattened(Flattened(written, Parameters, ""), Nodes, $"{Nodes}."), SetFormat.Section, isSet: true);
+    public static YamlMapping OfSet(YamlMapping written)
+    {
+        YamlMapping flat = Flattened(written, Parameters, prefix: "");
+        flat = Flattened(flat, Nodes, prefix: $"{Nodes}.");
+        return Relocated(flat, SetFormat.Section, isSet: true);
+    }
 
-    /// <summary>The same for a condition, or an alternative to an assumption.</summary>
+    /// <summary>A condition, or an alternative to an assumption, with each value in its place.</summary>
     public static YamlMapping OfVariant(YamlMapping written) => Relocated(written, VariantFormat.Section, isSet: false);
+
+    private static bool HasAllOutageKeys(YamlNode node) =>
+        (node as YamlMapping)?.Entries.Count == OutageFormat.Section.Fields.Count;
 
     private static bool IsEntryPath(string key) =>
         key.Contains('.') && InputList.FindByName(key)?.Entry?.Path == key;
@@ -110,6 +122,7 @@ internal static class OverrideLayer
         return keys with { Entries = [.. keys.With(section, null).Entries, .. moved] };
     }
 
+    /// <summary>Moves each key that names an input, but is no field of the section, to that input's path.</summary>
     private static YamlMapping Relocated(YamlMapping written, YamlShape section, bool isSet)
     {
         List<(YamlEntry Entry, InputPath Input)> named = [];

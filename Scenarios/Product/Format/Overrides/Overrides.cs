@@ -44,16 +44,18 @@ internal static class Overrides
     /// </summary>
     public static ModelVariant WithImplied(WrittenScenario written, ModelVariant variant)
     {
-        InputPath chunks = InputList.FindByName("chunks-affected")!,
-            change = InputList.FindByName("upgrade-study.change")!;
-        bool HasRules(YamlMapping keys) =>
-            InputList.FindByName("upgrade-study.change.rules")!.WrittenIn(keys) is YamlMapping { Entries.Count: > 0 }
+        InputPath chunks = InputList.FindByName("chunks-affected")!;
+        InputPath change = InputList.FindByName("upgrade-study.change")!;
+        InputPath rules = InputList.FindByName("upgrade-study.change.rules")!;
+        bool ImpliesZero(YamlMapping keys) => rules.WrittenIn(keys) is YamlMapping { Entries.Count: > 0 }
             || ReleaseCosts.SwitchKeys.Any(key => key.IsSetIn(change.WrittenIn(keys)));
-        bool Omits(YamlMapping keys) => chunks.WrittenIn(keys) is not { SaysNothing: false };
-        return HasRules(variant.Keys) && Omits(variant.Keys) && Omits(written.Source!) && !HasRules(written.Source!)
-            && written.Sets.Any(set => Omits(set.Sections) && !HasRules(set.Sections))
-            ? variant with { Study = chunks.Put(variant.Keys, Yaml.Word("0%")).Find(StudyFormat.Key.Key) }
-            : variant;
+        bool OmitsShare(YamlMapping keys) => chunks.WrittenIn(keys) is not { SaysNothing: false };
+        bool HasUsualDefault(YamlMapping keys) => OmitsShare(keys) && !ImpliesZero(keys);
+
+        bool changesDefault = ImpliesZero(variant.Keys) && OmitsShare(variant.Keys)
+            && HasUsualDefault(written.Source!) && written.Sets.Any(set => HasUsualDefault(set.Sections));
+        if (!changesDefault) return variant;
+        return variant with { Study = chunks.Put(variant.Keys, Yaml.Word("0%")).Find(StudyFormat.Key.Key) };
     }
 
     /// <summary>The sets that replace a value of a variant with their own.</summary>
@@ -61,22 +63,22 @@ internal static class Overrides
     public static CancelledOverride[] Cancelled(
         string name, ModelVariant variant, IReadOnlyList<WrittenSet> sets, YamlMapping? scenario)
     {
+        if (variant.OverridesSets) return [];
         CancelledOverride[] all =
         [
-            .. from set in variant.OverridesSets ? [] : sets
+            .. from set in sets
                let keys = ReplacedKeys(set.Keys).Union(ReplacedEdits(variant, set))
                    .Except(scenario is null ? [] : ReplacedKeys(CommonSections(scenario, set.Keys))).ToArray()
                where keys.Length > 0
                select new CancelledOverride(name, set.Name, string.Join(", ", keys)),
         ];
-        // If all sets replace the same keys of a profile's variant, it is as if the scenario did, so nothing is
-        // reported.
-        return scenario is not null && all.Length == sets.Count && all.All(cancelled => cancelled.Keys == all[0].Keys)
-            ? [] : all;
+        // If all sets replace the same keys of a profile's variant, it is as if the scenario did, so nothing is reported.
+        bool isSameInAllSets = all.Length == sets.Count && all.All(cancelled => cancelled.Keys == all[0].Keys);
+        return scenario is not null && isSameInAllSets ? [] : all;
 
         IEnumerable<string> ReplacedKeys(YamlMapping upper) =>
             CommonSections(variant.Keys, upper) is { Entries.Count: > 0 } wanted
-                ? DifferingPaths(wanted, Merged(wanted, upper), "")
+                ? DifferingPaths(wanted, Merged(wanted, upper), path: "")
                 : [];
     }
 
@@ -92,12 +94,18 @@ internal static class Overrides
     private static YamlMapping CommonSections(YamlMapping keys, YamlMapping set) =>
         keys with { Entries = [.. WithSetNames(keys).Entries.Where(entry => set.Find(entry.Key.Text) is not null)] };
 
-    private static IEnumerable<string> DifferingPaths(YamlNode wanted, YamlNode? found, string path) =>
-        (wanted, found) is (YamlMapping keys, YamlMapping merged)
-            ? keys.Entries.SelectMany(entry =>
-                DifferingPaths(entry.Value, merged.Find(entry.Key.Text), $"{path}.{entry.Key.Text}"))
-        : wanted.IsNull || (found is not null && ValueOf(wanted).Equals(ValueOf(found))) ? []
-        : [path[1..]];
+    /// <summary>The dotted paths of a variant's values that differ after merging.</summary>
+    private static IEnumerable<string> DifferingPaths(YamlNode wanted, YamlNode? found, string path)
+    {
+        if (wanted is YamlMapping keys && found is YamlMapping merged)
+        {
+            return keys.Entries.SelectMany(entry =>
+                DifferingPaths(entry.Value, merged.Find(entry.Key.Text), $"{path}.{entry.Key.Text}"));
+        }
+
+        bool isKept = wanted.IsNull || (found is not null && ValueOf(wanted).Equals(ValueOf(found)));
+        return isKept ? [] : [path[1..]];
+    }
 
     /// <summary>A value without its spelling, so that <c>60s</c> equals <c>1m</c>.</summary>
     private static object ValueOf(YamlNode node) => (object?)SweepFactors.NumberOf(node) ?? FlowText.Inner(node);

@@ -22,6 +22,7 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
     private static readonly string[] CountUnits =
         ["", "-", "1", "count", "views", "blocks", "nodes", "samples", "tps", "tx/s", "1/s", "per second"];
 
+    /// <summary>Splits a heading such as "Timeout [ms]", "Timeout in ms" or "timeout_ms" into name and unit.</summary>
     private static readonly Regex WithUnit = new(
         @"^(?<name>.+?)(?: *[(\[](?:in )?(?<unit>[^)\]]*)[)\]]|(?:,? in | */ *|, *|[ _-])"
         + @"(?<unit>[nuµm]?s|sec|(?:milli)?seconds|min|minutes|h|%|[kmg]bps|[km]b))\z",
@@ -39,11 +40,12 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
         string text = Keyboard.Typed(heading.Text);
         // No name begins with a digit, and most cells of a table do.
         if (text.Length > Longest || !char.IsLetter(text.FirstOrDefault(char.IsLetterOrDigit))) return null;
-        GroupCollection parts = WithUnit.Match(text).Groups;
+        Match match = WithUnit.Match(text);
         // An input's exact name wins, even if it ends like a unit, as a region's may.
-        if (!parts[0].Success || (InputList.FindByName(text) is not null && !text.AsSpan().ContainsAny(" ([")))
-            return Named(heading, text, "");
-        return Named(heading, parts["name"].Value, parts["unit"].Value.Trim()) ?? Named(heading, text, "");
+        if (!match.Success || (InputList.FindByName(text) is not null && !text.AsSpan().ContainsAny(" ([")))
+            return Named(heading, text, unit: "");
+        return Named(heading, match.Groups["name"].Value, match.Groups["unit"].Value.Trim())
+            ?? Named(heading, text, unit: "");
     }
 
     public static bool IsInput(YamlScalar heading) => Find(heading) is { Name: not (OfNames or OfDescriptions) };
@@ -51,7 +53,8 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
     /// <summary>The unit in a cell that has only that.</summary>
     public static string UnitIn(YamlScalar cell) => cell.Text.Trim('(', ')', '[', ']');
 
-    /// <param name="line">What it heads in the file: a column or a row.</param>
+    /// <summary>The column that a heading means.</summary>
+    /// <param name="line">The word "column" or "row", for the message.</param>
     /// <exception cref="ScenarioException">The heading names nothing that a cell can give.</exception>
     public static SetColumn Of(YamlScalar heading, string line)
     {
@@ -70,7 +73,8 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
         try
         {
             // Spreadsheets need an apostrophe before a text that begins with a minus.
-            string text = Name is "flags" && cell.Text is ['\'', '-', .., not '\''] ? cell.Text[1..] : cell.Text;
+            bool hasEscapedMinus = Name is "flags" && cell.Text is ['\'', '-', .., not '\''];
+            string text = hasEscapedMinus ? cell.Text[1..] : cell.Text;
             YamlScalar value = new(cell.At, IsText ? text : Normalized(Keyboard.Typed(text), sign), IsQuoted: IsText);
             Shape.Check(value);
             if (Shape is RelativeDuration && RelativeDuration.Relation(value) is { To: var other })
@@ -80,8 +84,8 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
         catch (Exception error) when (error is FormatException or ScenarioException)
         {
             string why = error is ScenarioException placed ? RoleFlag.ReasonOf(placed) : error.Message;
-            if (!why.Contains(';'))
-                why += $"; write {Shape.Expected}, or leave the cell empty to keep the scenario's value";
+            bool hasAdvice = why.Contains(';');
+            if (!hasAdvice) why += $"; write {Shape.Expected}, or leave the cell empty to keep the scenario's value";
             throw cell.At.Error($"{where}: {why}");
         }
     }
@@ -93,17 +97,17 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
         InputPath? input = (InputList.Spelt(text) ?? InputList.Spelt(text.ToLowerInvariant())) is { } name
             ? InputList.FindByName(name)
             : InputList.Labelled(text);
-        return input is { Refusal: null } or { Path: "flags" }
-            ? new(heading, input.Path, input.Field.Shape, unit) : null;
+        bool fitsInCell = input is { Refusal: null } or { Path: "flags" };
+        return fitsInCell ? new(heading, input!.Path, input.Field.Shape, unit) : null;
     }
 
+    /// <summary>A number with a decimal point, and with the heading's unit if it has none; other text is kept.</summary>
     private string Normalized(string text, DecimalSign sign)
     {
         if (Number.Match(text) is not { Success: true, Groups: var parts }) return text;
         (string digits, string cellUnit) = (parts["digits"].Value, parts["unit"].Value);
         // Among decimal commas, 1.045s may have been copied from a command line.
-        if (sign is DecimalSign.Comma && (cellUnit is not "" || Unit is "s")
-            && digits.Contains('.'))
+        if (sign is DecimalSign.Comma && (cellUnit is not "" || Unit is "s") && digits.Contains('.'))
             sign = DecimalSign.Unknown;
         if (Numeral.Plain(digits, sign) is not { } plain) return text;
         if (cellUnit is not "" || CountUnits.Contains(Unit, StringComparer.OrdinalIgnoreCase)) return plain + cellUnit;

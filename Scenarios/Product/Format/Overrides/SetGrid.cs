@@ -27,7 +27,7 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
     /// <summary>The word in messages for what an input occupies in the file: "row" or "column".</summary>
     public string OfInput => Columns is null ? "column" : "row";
 
-    /// <summary>The same for a set.</summary>
+    /// <summary>The word in messages for what a set occupies in the file: "row" or "column".</summary>
     public string OfSet => Columns is null ? "row" : "column";
 
     /// <summary>Finds the header and the layout of a table. A header of inputs means a set per row.</summary>
@@ -49,10 +49,12 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
     {
         if (IsComment(row) || row.Select(cell => cell.Text).SequenceEqual(header.Select(cell => cell.Text)))
             return true;
-        if (row is [{ Text: ['`', ..] }]) return true;
+        bool isMarkdownFence = row is [{ Text: ['`', ..] }];
+        if (isMarkdownFence) return true;
         return row is [var only] && header.Count > 1 && IsRemark(only, above);
     }
 
+    /// <summary>Whether a row starts with an unquoted #, other than in a number such as "#1".</summary>
     public static bool IsComment(Line row) =>
         row[0] is { IsQuoted: false, Text: ['#', ..] and not ['#', >= '0' and <= '9', ..] };
 
@@ -90,9 +92,9 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
             .Where(i => !IsNote(table.Rows[i], table.Rows[i - 1], header))];
         (Line[] sets, var notes) = AlignedRows.Of(table, header, [.. rows.Select(i => table.Rows[i])]);
         bool hasUnits = sets is [var first, ..] && AreUnits(first, header);
-        int firstSet = rows.ElementAtOrDefault(hasUnits ? 1 : 0);
+        int firstSetRow = rows.ElementAtOrDefault(hasUnits ? 1 : 0);
         SourcePosition[] gaps =
-            [.. table.Gaps.Where(gap => gap.Before > headerRow && gap.Before <= firstSet).Select(gap => gap.At)];
+            [.. table.Gaps.Where(gap => gap.Before > headerRow && gap.Before <= firstSetRow).Select(gap => gap.At)];
         return new SetGrid(header, hasUnits ? sets[1..] : sets)
         {
             Units = hasUnits ? sets[0] : [],
@@ -101,10 +103,12 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
         };
     }
 
-    /// <summary>Whether some cells have a unit for an input, and no number.</summary>
+    /// <summary>Whether a line of cells lists units: it has no digit, and a unit such as "ms" under some input.</summary>
     public static bool AreUnits(Line cells, Line headings) => !cells.Any(cell => cell.Text.Any(char.IsAsciiDigit))
-        && cells.Zip(headings).Any(cell => SetColumn.Find(cell.Second) is { IsText: false }
-            && InputNumber.Of(Yaml.Word($"1{SetColumn.UnitIn(cell.First)}")) is { Unit: not ("" or "x") });
+        && cells.Zip(headings).Any(pair => SetColumn.Find(pair.Second) is { IsText: false } && IsUnit(pair.First));
+
+    private static bool IsUnit(YamlScalar cell) =>
+        InputNumber.Of(Yaml.Word($"1{SetColumn.UnitIn(cell)}")) is { Unit: not ("" or "x") };
 
     /// <summary>Whether a row has only known headings. A single one must not stand above longer rows.</summary>
     private static bool IsHeader(TableText table, int headerRow)

@@ -3,7 +3,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Reads <c>sets: sets.csv</c>: a set in each row, or in each column.</summary>
+/// <summary>Reads <c>sets: sets.csv</c>, a table with a set in each row or in each column, into the YAML list of its sets. <see cref="SetGrid"/> finds the layout, and a <see cref="SetColumn"/> reads the cells under one heading.</summary>
 internal sealed class SetTable
 {
     public const int MaxColumns = 1_000;
@@ -11,7 +11,10 @@ internal sealed class SetTable
     private const string Key = "sets";
 
     private readonly SetGrid grid;
+
+    /// <summary>What each heading means; null for one that is empty or "#".</summary>
     private readonly SetColumn?[] columns;
+
     private readonly DecimalSign decimalSign;
 
     private SetTable(InputFile file)
@@ -26,6 +29,7 @@ internal sealed class SetTable
                 $"the table has {grid.Sets.Count} sets; at most {SetFormat.Max} are allowed"));
         decimalSign = TableText.SignIn(grid.Sets.SelectMany(set =>
             set.Where((_, i) => columns.ElementAtOrDefault(i) is { IsText: false })));
+        // Unless semicolons separate the cells, read ambiguous numbers as in a scenario file.
         if (decimalSign is DecimalSign.Unknown && table.Separator is not ";") decimalSign = DecimalSign.Typed;
     }
 
@@ -59,14 +63,15 @@ internal sealed class SetTable
     {
         IReadOnlyList<YamlScalar> header = grid.Headings;
         SetColumn?[] all = [.. header.Select(cell => cell.Text is "" or "#" ? null : SetColumn.Of(cell, grid.OfInput))];
+        // Without a column of names, a first column without a heading names the sets.
         if (all[0] is null && !all.Any(column => column?.Name is SetColumn.OfNames))
             all[0] = SetColumn.Find(header[0] with { Text = SetColumn.OfNames });
         foreach (var same in all.OfType<SetColumn>().Where(column => column.Name is not SetColumn.OfDescriptions)
             .GroupBy(column => column.Name))
         {
-            if (same.ToArray() is [var first, var second, ..])
-                throw second.Heading.At.Error($"the {grid.OfInput}s '{first.Heading.Text}' and "
-                    + $"'{second.Heading.Text}' both give {same.Key}; keep one");
+            if (same.ToArray() is not [var first, var second, ..]) continue;
+            throw second.Heading.At.Error($"the {grid.OfInput}s '{first.Heading.Text}' and "
+                + $"'{second.Heading.Text}' both give {same.Key}; keep one");
         }
 
         return all;

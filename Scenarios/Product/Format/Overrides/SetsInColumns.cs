@@ -5,8 +5,7 @@ using Line = System.Collections.Generic.IReadOnlyList<FlowSim.Scenarios.Reading.
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Reads a table with an input in each row and a set in each column: <c>Parameter | Current | Proposed</c>.
-/// </summary>
+/// <summary>Reads a table with an input in each row and a set in each column: <c>Parameter | Current | Proposed</c>. <see cref="Find"/> locates the column of inputs and the header row. <see cref="Grid"/> then sorts the other columns into units, remarks and sets.</summary>
 internal sealed class SetsInColumns
 {
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
@@ -50,16 +49,18 @@ internal sealed class SetsInColumns
     private bool IsDeclared => HasHeader && ListsInputs(table.Rows[headerRow][inputColumn]);
 
     /// <summary>The sets' names. In aligned text, an empty first cell leaves only an indent.</summary>
-    private Line Header => field ??= !HasHeader ? [] : IsIndented(headerRow)
-        ? [table.Rows[headerRow][0] with { Text = "" }, .. table.Rows[headerRow]] : table.Rows[headerRow];
+    private Line Header => field ??= HasHeader ? ReadHeader() : [];
 
     /// <summary>This layout of a table; null if no column names inputs.</summary>
     public static SetsInColumns? Find(TableText table)
     {
         Line[] rows = [.. table.Rows.Take(SampledRows)];
-        int inputColumn = Enumerable.Range(0, MaxLeadingColumns).MaxBy(column => (
-            rows.Count(row => column < row.Count && !IsTitle(row) && SetColumn.IsInput(row[column])),
-            rows.Any(row => column < row.Count && ListsInputs(row[column]))));
+        int CountInputs(int column) =>
+            rows.Count(row => column < row.Count && !IsTitle(row) && SetColumn.IsInput(row[column]));
+        bool HasInputsHeading(int column) => rows.Any(row => column < row.Count && ListsInputs(row[column]));
+        // Take the column that names the most inputs. A heading such as "Parameter" breaks a tie.
+        int inputColumn =
+            Enumerable.Range(0, MaxLeadingColumns).MaxBy(column => (CountInputs(column), HasInputsHeading(column)));
         SetsInColumns layout = new(table, inputColumn);
         return layout.IsDeclared || layout.HasMostlyInputs() ? layout : null;
     }
@@ -86,10 +87,9 @@ internal sealed class SetsInColumns
         foreach (Line row in rows) RejectUnnamed(row, sets);
         Line[] lines = HasHeader ? [Header, .. rows] : rows;
         if (rows is [] || sets is []) throw NoValues();
-        return new SetGrid(
-            [.. lines.Select((row, i) =>
-                HasHeader && i == 0 ? row[inputColumn] with { Text = SetColumn.OfNames } : row[inputColumn])],
-            [.. sets.Select(column => Column(lines, column))])
+        YamlScalar[] headings = [.. lines.Select(row => row[inputColumn])];
+        if (HasHeader) headings[0] = headings[0] with { Text = SetColumn.OfNames };
+        return new SetGrid(headings, [.. sets.Select(column => Column(lines, column))])
         {
             Columns = [.. sets.Select(column => column + 1)],
             Notes = notes,
@@ -113,9 +113,19 @@ internal sealed class SetsInColumns
 
     private string HeadingOf(int column) => Header.ElementAtOrDefault(column)?.Text ?? "";
 
-    private bool IsIndented(int row) => table.IsAligned && inputColumn == 0 && table.Rows.Skip(row + 1)
-        .FirstOrDefault(below => !IsTitle(below) && SetColumn.IsInput(below[0])) is [var input, ..]
-        && table.Rows[row][0].At.Column > input.At.Column + input.Text.Length;
+    private Line ReadHeader()
+    {
+        Line row = table.Rows[headerRow];
+        return IsIndented(headerRow) ? [row[0] with { Text = "" }, .. row] : row;
+    }
+
+    /// <summary>Whether a row of aligned text begins to the right of the next input's name.</summary>
+    private bool IsIndented(int row)
+    {
+        if (!table.IsAligned || inputColumn != 0) return false;
+        Line? next = table.Rows.Skip(row + 1).FirstOrDefault(below => !IsTitle(below) && SetColumn.IsInput(below[0]));
+        return next is [var input, ..] && table.Rows[row][0].At.Column > input.At.Column + input.Text.Length;
+    }
 
     /// <summary>
     /// Finds the header among the rows above the first input: one that says "Parameter" or "name", or else the first of
@@ -190,7 +200,7 @@ internal sealed class SetsInColumns
         throw value.At.Error(Invariant($"row {value.At.Line}, column {column + 1}: ") + SetTable.NoHeading(value));
     }
 
-    /// <summary>In a table without a header, a misspelt first input must not pass for one.</summary>
+    /// <summary>Rejects a supposed header that is more likely a first row of values, whose input is misspelt.</summary>
     private void RejectValuesAsNames()
     {
         if (!HasHeader || IsDeclared) return;

@@ -9,11 +9,12 @@ namespace FlowSim.Scenarios.Format;
 /// </summary>
 internal static class SweepFactors
 {
-    /// <summary>Whether every set of a scenario runs at every cell. Otherwise the cells follow the sets.</summary>
+    /// <summary>Whether every set of a scenario runs at every cell. Otherwise each cell is a further set.</summary>
     public static bool AreCrossed(YamlMapping scenario) => MustCross(scenario)
         || (scenario.Find(SweepFormat.EachSet.Key) is { } word
             && Scalars.Truth.Takes(word) && Scalars.Truth.Read(word));
 
+    /// <summary>Whether crossing is implied: in an upgrade study, and by a sweep of the network, faults or list entries.</summary>
     public static bool MustCross(YamlMapping scenario) =>
         scenario.Find(StudyFormat.Key.Key) is not null || In(scenario).Any(factor => factor.Input.IsExternal);
 
@@ -47,7 +48,7 @@ internal static class SweepFactors
         .. set.Swept.Select(LevelOf),
     ];
 
-    /// <inheritdoc cref="ScenarioResult.NameParts"/>
+    /// <summary>The parts of each generated set's name, such as <c>hcu</c> and <c>backup-age=6m</c>.</summary>
     public static ILookup<string, string> NamePartsIn(Scenario scenario)
     {
         IEnumerable<(string Name, IReadOnlyList<string> Parts)> sets = scenario.ReportedArms is []
@@ -64,7 +65,7 @@ internal static class SweepFactors
     {
         InputPath input = InputList.FindByName(level.Key.Text)!;
         InputNumber? written = InputNumber.Of(level.Value);
-        // For other inputs, the tables of earlier releases have a size as text, so it stays text.
+        // Only external inputs get a size or bandwidth as a number. For the others it stays text, as in the tables of earlier releases.
         double? number = input.IsExternal ? written?.InBaseUnit : null;
         return new FactorLevel(level.Key.Text, FlowText.Format(level.Value), number ?? NumberOf(level.Value))
         {
@@ -73,24 +74,24 @@ internal static class SweepFactors
             // An age may also be a range.
             IsDuration = written?.IsDuration ?? RestoreFormat.Ages.Takes(level.Value),
             Number = written?.InBaseUnit ?? NumberOf(level.Value),
-            // How many nodes take a live change or a rollout is a choice, but its sweep is a curve.
-            Kind = input.IsEnvironment || input.Entry is { IsSize: true } ? FactorKind.Environment
-                : input.Count is null ? FactorKind.Choice
-                : FactorKind.Size,
+            Kind = KindOf(input),
             IsExternal = input.IsExternal,
             IsHigherMilder = input.IsHigherMilder,
         };
     }
 
-    /// <inheritdoc cref="FactorLevel.Value"/>
-    public static double? NumberOf(YamlNode value) =>
-        Scalars.Real(double.MinValue, double.MaxValue) is var number && number.Takes(value) ? number.Read(value)
-        : RestoreFormat.Ages.Takes(value) && RestoreFormat.Ages.Read(value) is var (from, to) && from == to
-            ? from.TotalSeconds
-        : null;
+    /// <summary>A plain number, or a duration in seconds; null for any other value.</summary>
+    public static double? NumberOf(YamlNode value)
+    {
+        ScalarShape<double> anyNumber = Scalars.Real(double.MinValue, double.MaxValue);
+        if (anyNumber.Takes(value)) return anyNumber.Read(value);
+        if (!RestoreFormat.Ages.Takes(value)) return null;
+        (SimDuration from, SimDuration to) = RestoreFormat.Ages.Read(value);
+        return from == to ? from.TotalSeconds : null;
+    }
 
     /// <summary>A set at the levels of a cell.</summary>
-    /// <param name="source">The key that gives the levels.</param>
+    /// <param name="source">The scenario key that gives the levels, <c>sweep</c> or <c>map</c>, for messages.</param>
     public static WrittenSet At(WrittenSet set, WrittenSet cell, string source)
     {
         foreach (string factor in cell.Levels.Select(level => level.Key.Text))
@@ -110,5 +111,12 @@ internal static class SweepFactors
             NameAt = cell.NameAt with { Text = $"{set.Name}+{cell.Name}" },
             Levels = cell.Levels,
         };
+    }
+
+    private static FactorKind KindOf(InputPath input)
+    {
+        // How many nodes take a live change or a rollout is a choice, but its sweep is drawn as a curve.
+        if (input.IsEnvironment || input.Entry is { IsSize: true }) return FactorKind.Environment;
+        return input.Count is null ? FactorKind.Choice : FactorKind.Size;
     }
 }

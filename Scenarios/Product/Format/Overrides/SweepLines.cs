@@ -13,7 +13,7 @@ internal sealed class SweepLines
 
     private readonly Point[] points;
 
-    /// <summary>The name of a set means that set, even if a line has it too.</summary>
+    /// <summary>Drops the lines that have no name, or that of a set, as such a name means the set.</summary>
     private SweepLines(IEnumerable<Point> all, IEnumerable<string> sets)
     {
         HashSet<string> setNames = new(sets.Append(""));
@@ -100,5 +100,6 @@ internal sealed class SweepLines
         yield return new Point(set.Name, line, SweepFormat.NameOf(isChoice[false]));
     }
 
+    /// <summary>A set's place in a sweep: the line that it lies on, and its level there.</summary>
     private sealed record Point(string Set, string Line, string Level);
 }

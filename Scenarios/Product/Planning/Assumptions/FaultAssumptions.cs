@@ -110,6 +110,7 @@ internal static class FaultAssumptions
         return [$" {Words.List([.. all.Select(Period)])}{Clock(scenario)}"];
     }
 
+    /// <summary>A fault without its period, as in "The network is split between … and the rest".</summary>
     private static string Clause(Scenario scenario, WrittenFault fault) => fault switch
     {
         WrittenFault.AtNodes nodes =>
@@ -140,6 +141,7 @@ internal static class FaultAssumptions
         return shares is [var common] ? common : null;
     }
 
+    /// <summary>A selector as a subject, with a plural predicate that is made singular for one node.</summary>
     private static string Clause(Scenario scenario, WrittenSelector who, string predicate, bool isByzantine = false)
     {
         string subject = Phrase(scenario, who, isByzantine);

@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A scenario's live changes in sentences.</summary>
+/// <summary>Words a scenario's live changes (<c>set-config</c>) for a report's assumptions.</summary>
 internal static class LiveChangeAssumptions
 {
     /// <summary>A sentence for each change, which names its sets unless all have it.</summary>

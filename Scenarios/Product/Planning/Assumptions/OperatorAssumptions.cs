@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>The sentences on operators that studies and scripted upgrades share.</summary>
 internal static class OperatorAssumptions
 {
-    /// <summary>A time that may be drawn at random; null without a set.</summary>
+    /// <summary>Words a time that may be random, as in "10 s" or "a median of 2 min"; null without sets.</summary>
     public static string? Time<T>(PerSet<T> sets, Func<T, Quantiles> time)
     {
         bool anyVaries = false;
@@ -16,7 +16,8 @@ internal static class OperatorAssumptions
             Quantiles quantiles = time(set);
             bool varies = quantiles.Value(0) != quantiles.Value(ulong.MaxValue);
             anyVaries |= varies;
-            double seconds = Math.Round(quantiles.Value(1UL << 63) / 1e9, varies ? 0 : 3);
+            const ulong MedianDraw = 1UL << 63;
+            double seconds = Math.Round(quantiles.Value(MedianDraw) / 1e9, digits: varies ? 0 : 3);
             return SimDuration.FromMilliseconds((long)Math.Round(seconds * 1e3));
         });
         return anyVaries ? $"a median of {medians}" : medians;

@@ -3,21 +3,22 @@ using FlowSim.Scenarios.Format;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Words a value that may differ between sets, and names the sets if that is short.</summary>
-/// <param name="setOf">An item's set, without its cell of a sweep.</param>
+/// <param name="items">The sets, or a study's variants of them. A swept set has one item per level.</param>
+/// <param name="setOf">The name of an item's set, without the levels of a sweep.</param>
 internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
 {
     private const int MaxValues = 3, MaxNames = 2;
 
     public PerSet<T> Where(Func<T, bool> applies) => new([.. items.Where(applies)], setOf);
 
-    /// <summary>Such as <c>5 min (guide) or 10 s (other sets)</c>; null if no item has a value.</summary>
+    /// <summary>Words a text value, as in <c>5 min (in guide) or 10 s (in the other sets)</c>; null if no item has one.</summary>
     public string? Text(Func<T, string?> value)
     {
         string?[] values = [.. items.Select(value)];
         return Phrase(values, Alternatives.Format(values.OfType<string>()));
     }
 
-    /// <summary>The same for a number. Many values give a range.</summary>
+    /// <summary>Words a number like <see cref="Text"/>. Many different numbers give a range.</summary>
     public string? Number(Func<T, long?> value, Func<long, string> text)
     {
         long?[] values = [.. items.Select(value)];
@@ -34,7 +35,7 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
     public string? Time(Func<T, SimDuration?> value) =>
         Number(item => value(item)?.Nanoseconds, time => StudyText.Interval(new SimDuration(time)));
 
-    /// <summary>The same for a range of times. Many ranges give the one that covers them all.</summary>
+    /// <summary>Words a range of times like <see cref="Text"/>. Many ranges give the one that covers them all.</summary>
     public string? Range(Func<T, SimDuration> shortest, Func<T, SimDuration> longest)
     {
         if (items.Count == 0) return null;
@@ -51,14 +52,16 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
     private string? Phrase(string?[] values, string unnamed)
     {
         if (values.All(value => value is null)) return null;
-        (string? Value, string[] Sets)[] groups = [.. items.Select(setOf).Zip(values).Distinct()
-            .GroupBy(entry => entry.Second, entry => entry.First)
+        // Each value with its sets. Values with too many sets to name come last.
+        (string? Value, string[] Sets)[] groups = [.. items.Zip(values, (item, value) => (Set: setOf(item), value))
+            .Distinct().GroupBy(entry => entry.value, entry => entry.Set)
             .Select(same => (same.Key, Sets: same.ToArray())).OrderBy(same => same.Sets.Length > MaxNames)];
         if (groups.Length == 1) return unnamed;
 
         var withValue = Array.FindAll(groups, group => group.Value is not null);
         bool isInAll = withValue.Length == groups.Length;
         bool isSwept = groups.Sum(group => group.Sets.Length) > items.DistinctBy(setOf).Count();
+        // If every set has a value, the last value's sets can be called "the other sets".
         bool isShort = withValue.Length <= MaxValues
             && withValue.SkipLast(isInAll ? 1 : 0).All(entry => entry.Sets.Length <= MaxNames);
         if (!isSwept && !isShort && groups is [{ Value: null, Sets: { Length: <= MaxNames } lacking }, _])

@@ -6,8 +6,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Builds the table of assumptions that a report shows: a row of sentences for each topic, such as the load or
-/// the operators, and a row for what each condition changes.</summary>
+/// <summary>Builds the table of assumptions that a report shows: a row of sentences for each topic, such as the load or the operators, and a row for what each condition changes. A sentence is "stated" if it only repeats keys that the user wrote, and so is no news.</summary>
 internal static class ScenarioAssumptions
 {
     private const string RatePath = "pipeline.workload.rate";
@@ -36,20 +35,23 @@ internal static class ScenarioAssumptions
     {
         AssumptionRow[] baseRows = Sentences(scenario);
         bool mayHaveBug = conditions.Any(variant => !variant.StudyAssumptionRows.Contains(StudyAssumptions.NoBug));
+        // An empty list of keys marks the sentences that are always stated.
+        IEnumerable<AssumptionRow> sentences =
+            [.. release.Under("release"), .. FaultAssumptions.Timed(scenario).Under("faults", keys: ""), .. baseRows];
         List<AssumptionRow> rows =
         [
-            .. release.Under("release").Concat(FaultAssumptions.Timed(scenario).Under("faults", keys: ""))
-                .Concat(baseRows).GroupBy(assumption => (assumption.Label, IsStated: IsStated(scenario, assumption)),
-                    assumption => mayHaveBug && assumption == StudyAssumptions.NoBug
-                        ? "The base case has no bug." : assumption.Text)
-                .OrderBy(same => Array.IndexOf(Labels, same.Key.Label))
-                .Select(
-                    same => new AssumptionRow(same.Key.Label, string.Join(' ', same)) { IsStated = same.Key.IsStated }),
+            .. from sentence in sentences
+               group TextOf(sentence) by (sentence.Label, IsStated: IsStated(scenario, sentence)) into same
+               orderby Array.IndexOf(Labels, same.Key.Label)
+               select new AssumptionRow(same.Key.Label, string.Join(' ', same)) { IsStated = same.Key.IsStated },
         ];
         if (DescribeOtherKeys(scenario.VariantLayers.Above, baseRows) is { } own) Add(scenario, own);
         foreach (Scenario variant in conditions)
             Add(variant, string.Join(' ', DescribeChanges(scenario, baseRows, variant)));
         return rows;
+
+        string TextOf(AssumptionRow sentence) =>
+            mayHaveBug && sentence == StudyAssumptions.NoBug ? "The base case has no bug." : sentence.Text;
 
         // The network's rows stay the last. A model variant may come from the profile, and a condition never does.
         void Add(Scenario variant, string text)
@@ -57,9 +59,8 @@ internal static class ScenarioAssumptions
             string name = variant.Variant!;
             bool isStated = scenario.Conditions.Contains(name)
                 && Sentences(variant).Except(baseRows).All(assumption => IsStated(variant, assumption));
-            rows.Insert(rows.FindIndex(row => row.Label is "network"),
-                new(rows.Exists(row => Suggestions.IsSame(row.Label, name)) ? $"under {name}" : name, text)
-                { IsStated = isStated });
+            string label = rows.Exists(row => Suggestions.IsSame(row.Label, name)) ? $"under {name}" : name;
+            rows.Insert(rows.FindIndex(row => row.Label is "network"), new(label, text) { IsStated = isStated });
         }
     }
 
@@ -118,6 +119,7 @@ internal static class ScenarioAssumptions
     private static PerSet<ParameterSet> SetsOf(Scenario scenario) =>
         new(scenario.Sets, set => set.Swept.Count > 0 ? set.Written!.Series ?? "" : set.Name);
 
+    /// <summary>The sentences on what a condition changes: its faults, the sentences that differ from the base case, its other keys and its chance.</summary>
     private static List<string> DescribeChanges(Scenario scenario, AssumptionRow[] baseRows, Scenario variant)
     {
         ModelVariant[] layers = [.. variant.VariantLayers.Above
@@ -168,9 +170,12 @@ internal static class ScenarioAssumptions
 
     private static IEnumerable<string> Schedule(PerSet<ParameterSet> sets)
     {
-        string? offset = sets.Text(set => set.Epoch.BehindSeconds is not 0 and var late
-            ? Invariant($"{Math.Abs(late)} s {(late > 0 ? "behind" : "ahead of")} schedule")
-            : null);
+        string? offset = sets.Text(set => set.Epoch.BehindSeconds switch
+        {
+            0 => null,
+            > 0 and var late => Invariant($"{late} s behind schedule"),
+            var early => Invariant($"{-early} s ahead of schedule"),
+        });
         if (offset is not null) yield return $"The run starts {offset}.";
     }
 
@@ -186,8 +191,8 @@ internal static class ScenarioAssumptions
             yield break;
         bool isAssumed = isStudyDefault && !KeyPath.Values(scenario.OfProfile, RatePath).Any();
         string origin = isAssumed ? ", an assumption, as the profile has no load" : "";
-        string load =
-            rate is "0" ? "no transactions" : $"{rate} {(rate is "1" ? "request" : "requests")} per second{origin}";
+        string requests = rate is "1" ? "request" : "requests";
+        string load = rate is "0" ? "no transactions" : $"{rate} {requests} per second{origin}";
         yield return $"Clients send {load}.".Wording(RatePath);
         string? steps = all.Text(set => PipelineOf(set)?.Spec.Workload.Steps.ToArray() is [_, ..] loadSteps
             ? Words.List([.. loadSteps.Select(step =>

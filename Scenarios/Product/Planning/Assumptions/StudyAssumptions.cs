@@ -7,8 +7,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Words the assumptions on which an upgrade study's rates depend, as in "On average, each node restarts every
-/// 30 d."</summary>
+/// <summary>Words the assumptions on which an upgrade study's rates depend, as in "On average, each node restarts every 30 d." Each method yields the sentences of one topic. <see cref="PerSet{T}"/> words a value over all sets, and gives null if none has it, which omits the sentence.</summary>
 /// <param name="variants">The study's sets under one condition, in real time.</param>
 /// <param name="all">Its sets under all conditions, which share a schedule.</param>
 /// <param name="first">The first set, for the times of that schedule.</param>
@@ -87,11 +86,13 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
             yield return "The runs are too short for the oldest backups, so simulated rates are lower bounds.";
         foreach (AssumptionRow load in OperatorAssumptions.Restore(restored, variant => variant.Network.Reload))
             yield return load;
-        if (sets.Text(variant => variant.Study.Procedure.Outdated is { } counts
-            ? StudyText.Some(counts) : null) is { } outdated)
+        string? outdated =
+            sets.Text(variant => variant.Study.Procedure.Outdated is { } counts ? StudyText.Some(counts) : null);
+        if (outdated is not null)
             yield return $"An older release runs on {outdated}.".Wording();
         if (StudyOutages.Assumption(sets) is { } outage) yield return outage;
-        string? joiners = sets.Number(variant => variant.Network.Joiners.Count is > 0 and var count ? count : null);
+        string? joiners =
+            sets.Number(variant => variant.Network.Joiners.Count > 0 ? variant.Network.Joiners.Count : null);
         if (joiners is null) yield break;
         yield return (joiners is "1" ? "One new node joins" : $"{joiners} new nodes join") + $"{DescribeJoinTime()}.";
         string? chance = sets.Where(variant => variant.Network.Joiners.Count > 0 && !IsOnlySpork(variant.Study))
@@ -116,14 +117,19 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
     }
 
     /// <summary>The operators' times and the ledger, as far as they bear on any arm.</summary>
-    private IEnumerable<AssumptionRow> DescribeOperators() => OperatorAssumptions.Habits(Section,
-        OperatorAssumptions.Time(sets.Where(variant => AwaitsOperators(variant.Study)),
-            variant => OperatorsOf(variant).SwapDelay),
-        OperatorAssumptions.Time(sets.Where(variant => Restarts(variant.Study) || HasBug),
-            variant => OperatorsOf(variant).Downtime),
-        sets.Where(variant => StartsExecutors(variant.Study))
-            .Text(variant => string.Join(" or ", variant.Network.Ledgers
-            .Select(place => place is LedgerPlace.InProcess ? "an in-process ledger" : "a ledger service"))));
+    private IEnumerable<AssumptionRow> DescribeOperators()
+    {
+        string? swapDelay = OperatorAssumptions.Time(
+            sets.Where(variant => AwaitsOperators(variant.Study)), variant => OperatorsOf(variant).SwapDelay);
+        string? downtime = OperatorAssumptions.Time(
+            sets.Where(variant => Restarts(variant.Study) || HasBug), variant => OperatorsOf(variant).Downtime);
+        string? ledger = sets.Where(variant => StartsExecutors(variant.Study))
+            .Text(variant => string.Join(" or ", variant.Network.Ledgers.Select(NameOf)));
+        return OperatorAssumptions.Habits(Section, swapDelay, downtime, ledger);
+
+        static string NameOf(LedgerPlace place) =>
+            place is LedgerPlace.InProcess ? "an in-process ledger" : "a ledger service";
+    }
 
     private bool HasBug { get; } = all.Any(variant => variant.Study.Change.Bug is not null);
 
@@ -131,16 +137,16 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
         OperatorFormat.Section.Read(variant.Study.Operators).Spec;
 
     private static bool Restarts(WrittenStudy study) => study.HasWaves || study.HasEarlyNodes || study.SwapsVerifiers
-        || study is not { Restarts: null, Restores: null, Runbook: null, Procedure.Own: null };
+        || study.Restarts is not null || study.Restores is not null || MayRollBack(study);
 
     /// <summary>Whether nodes may stop as outdated, or operators respond to an incident.</summary>
     private static bool AwaitsOperators(WrittenStudy study) =>
         study.Runbook is not null || study.Strategies.Any(strategy => strategy.HasActivation);
 
-    private static bool MayRollBack(WrittenStudy study) => study is not { Runbook: null, Procedure.Own: null };
+    private static bool MayRollBack(WrittenStudy study) => study.Runbook is not null || study.Procedure.Own is not null;
 
-    private static bool StartsExecutors(WrittenStudy study) =>
-        study.Rollout.Roles.Listed.Contains(Role.Execution) || study is not { Restarts: null, Restores: null };
+    private static bool StartsExecutors(WrittenStudy study) => study.Rollout.Roles.Listed.Contains(Role.Execution)
+        || study.Restarts is not null || study.Restores is not null;
 
     /// <summary>States the waves' size and duration if sets differ in their waves. The time with mixed versions can
     /// matter more than a wave's size.</summary>
@@ -180,6 +186,7 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
             : "Upgrades avoid the DKG.";
     }
 
+    /// <summary>Whether a reader could expect consensus nodes to be upgraded during a DKG, although none is.</summary>
     private static bool MayBeExpectedInDkg(StudyRollout rollout) => rollout.Phase is not RolloutPhase.Dkg
         && (rollout.CrossesSwitchover || rollout.Late is not null) && rollout.Roles.Listed.Contains(Role.Consensus);
 

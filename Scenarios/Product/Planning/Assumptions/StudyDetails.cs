@@ -35,7 +35,8 @@ internal static class StudyDetails
         if (hasWaves && clock.KeepsRollout)
             yield return "No divergence depends on its length here, so it is stretched to "
                 + $"{Interval(real.Variant.Waves.Length)} of simulated time.";
-        if (real.Study.Rollout.Phase is not RolloutPhase.None and var phase)
+        RolloutPhase phase = real.Study.Rollout.Phase;
+        if (phase is not RolloutPhase.None)
             yield return $"It takes place in the {NameOf(phase)}, and the switchover is planned for "
                 + $"{RealSpan(schedule.TimeOf(schedule.TimesOf(real.Variant).FirstEpochViews))}.";
         if (real.All.SelectMany(study => study.Strategies)
@@ -64,9 +65,8 @@ internal static class StudyDetails
     {
         if (studies.Length == 1) yield break;
         yield return $"These are the times of set '{studies[0].Variant.Set.Name}'. All arms share one divergence "
-            + $"window "
-            + "and one schedule, and meet the same restarts, restores, joiners and affected chunks as far as their "
-            + "rates allow.";
+            + "window and one schedule, and meet the same restarts, restores, joiners and affected chunks as far as "
+            + "their rates allow.";
     }
 
     /// <summary>Which image a node that starts finds on its disk.</summary>
@@ -142,19 +142,24 @@ internal static class StudyDetails
     private static string DescribeCounts(StudyNetwork network, PerSet<StudyVariant> sets)
     {
         Role[] roles = [Role.Execution, Role.Verification];
-        int[] simulated = [.. roles.Select(role => network.CountOf(role))];
+        (int execution, int verification) = (network.CountOf(Role.Execution), network.CountOf(Role.Verification));
         int[] inProfile = [.. roles.Select(network.CountInProfile).OfType<int>()];
         string? perChunk = sets.Number(variant => variant.Network.PipelineSpec.Verification.PerChunk);
-        string counts = FormattableString.Invariant($"{simulated[0]} execution and {simulated[1]} verification nodes ")
+        string counts = FormattableString.Invariant($"{execution} execution and {verification} verification nodes ")
             + $"({perChunk} {(perChunk is "1" ? "verifier" : "verifiers")} per chunk)";
-        if (!simulated.SequenceEqual(inProfile))
-            return $"Rates hold only for {counts}" + (inProfile is [var execution, var verification]
-                ? FormattableString.Invariant($"; {network.Profile.Name} has {execution} and {verification}.")
-                : ".");
-        string[] assumed = [.. roles.Zip(simulated).Where(role => network.Profile.AssumedCounts.Contains(role.First))
-            .Select(role => FormattableString.Invariant($"the {role.Second}"))];
-        return $"{counts}, as in {network.Profile.Name}" + (assumed.Length == 0 ? "."
-            : $"; {Words.List(assumed)} {(assumed.Length == 1 ? "is an assumption" : "are assumptions")}.");
+        if (inProfile is not [var profileExecution, var profileVerification]) return $"Rates hold only for {counts}.";
+        if (execution != profileExecution || verification != profileVerification)
+        {
+            return $"Rates hold only for {counts}; "
+                + FormattableString.Invariant($"{network.Profile.Name} has {profileExecution} and ")
+                + FormattableString.Invariant($"{profileVerification}.");
+        }
+
+        string[] assumed = [.. roles.Where(role => network.Profile.AssumedCounts.Contains(role))
+            .Select(role => FormattableString.Invariant($"the {network.CountOf(role)}"))];
+        if (assumed.Length == 0) return $"{counts}, as in {network.Profile.Name}.";
+        string verb = assumed.Length == 1 ? "is an assumption" : "are assumptions";
+        return $"{counts}, as in {network.Profile.Name}; {Words.List(assumed)} {verb}.";
     }
 
     /// <summary>The roles that have fewer nodes than in the profile, if that limits what the network can show. Access
@@ -172,7 +177,8 @@ internal static class StudyDetails
             FormattableString.Invariant($"{network.CountOf(role)} of {network.CountInProfile(role)} ")
                 + NodesFormat.NameOf(role))];
         if (fewer.Length == 0) yield break;
-        string clusters = network.PipelineSpec.Clusters.Count is var count && count < network.ClustersInProfile
+        int count = network.PipelineSpec.Clusters.Count;
+        string clusters = count < network.ClustersInProfile
             ? FormattableString.Invariant($", and {count} of {network.ClustersInProfile} clusters")
             : "";
         yield return $"Reduced network: {string.Join(", ", fewer)} nodes{clusters}.";

@@ -15,7 +15,7 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
 
     private readonly List<Lazy<KeyVerdicts>> scenarios = [];
 
-    /// <summary>Whether the file's heading says that a command wrote it.</summary>
+    /// <summary>Whether the file's opening comment says that a command wrote it, so that its keys are not the user's.</summary>
     private bool IsGenerated
     {
         get
@@ -27,23 +27,23 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
         }
     }
 
-    /// <summary>Adds a scenario of the file.</summary>
-    /// <param name="variants">The scenario as written, and then its variants. It is complete before any result is
-    /// asked for.</param>
+    /// <summary>Adds a scenario of the file, and returns its ineffective keys. A key that scenarios share through a YAML alias counts only if none of them uses it.</summary>
+    /// <param name="variants">The scenario as written, and then its variants. It is complete before any result is asked for.</param>
     public Lazy<IReadOnlyList<IneffectiveKey>> Add(IReadOnlyList<Scenario> variants)
     {
         Lazy<KeyVerdicts> verdicts = new(() => new KeyVerdicts(variants, TryResolve));
         scenarios.Add(verdicts);
-        return new(() => IsGenerated ? [] :
-        [
-            .. verdicts.Value.Idle.Where(key => !IsExpanded(variants[0], key.Key))
-                .Where(key => !scenarios.Exists(other => other != verdicts && other.Value.Uses(key))).Select(Describe),
-        ]);
+        return new(() => IsGenerated ? [] : [.. verdicts.Value.Idle.Where(IsReported).Select(Describe)]);
+
+        bool IsReported(KeyVerdict verdict) => !IsExpanded(variants[0], verdict.Key)
+            && !scenarios.Exists(other => other != verdicts && other.Value.Uses(verdict));
     }
 
     private static IneffectiveKey Describe(KeyVerdict key)
     {
         KeyNeed[] causes = [.. key.UnmetNeeds.DistinctBy(need => need.Reason)];
+        bool isPlainScenarioValue =
+            key.Writers[0].Writer == KeyWriter.Scenario && key.Key is { IsInList: false, Value: YamlScalar };
         return new IneffectiveKey(key.Key.Path, string.Join(", or ", causes.Select(need => need.Reason)),
             causes[0].Remedy)
         {
@@ -52,8 +52,7 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
                 .Select(layer => layer.Name!)),
             Where =
                 Where(Distinct(key.Writers.Select(layer => layer.IsSwept ? "the sweep" : layer.Name))),
-            Value = key.Writers[0].Writer == KeyWriter.Scenario
-                && key.Key is { IsInList: false, Value: YamlScalar } ? key.Key.Value.InOneLine : null,
+            Value = isPlainScenarioValue ? key.Key.Value.InOneLine : null,
             MovesOnlySchedule = key.MovesOnlySchedule,
         };
     }

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Who writes a layer of keys.</summary>
 internal enum KeyWriter { Scenario, Variant, Challenge, Set, Search }
 
-/// <summary>Keys that a scenario, a variant, a set, a search or a grid's row or column writes.</summary>
+/// <summary>The keys that a scenario, a variant, a set, a search or a grid's row or column writes, for the search for keys that take no effect.</summary>
 /// <param name="name">The name of the variant or set; null for the scenario.</param>
 /// <param name="keys">The keys, as a scenario would write them.</param>
 internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
@@ -23,6 +23,7 @@ internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
     /// <summary>Whether a sweep gave the set some of its keys.</summary>
     public bool IsSwept { get; private init; }
 
+    /// <summary>A scenario's own keys, without the parts that are layers of their own.</summary>
     public static KeyLayer Of(WrittenScenario text)
     {
         YamlMapping mapping = Nested.Aggregate(text.Source!, (all, key) => all.With(key, null));
@@ -30,7 +31,7 @@ internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
             mapping = mapping.With("grid", grid.With("strategies", null).With("cases", null));
         if (mapping.Find(ModelFormat.Parameters.Key) is YamlMapping parameters)
             mapping = mapping.With(ModelFormat.Parameters.Key, Flags.Expand(parameters));
-        return new KeyLayer(KeyWriter.Scenario, null, mapping);
+        return new KeyLayer(KeyWriter.Scenario, name: null, mapping);
     }
 
     /// <summary>A set's layer. Its <c>state</c> is left out, as a scenario's snapshot also changes the profile.

@@ -15,8 +15,10 @@ internal sealed class KeyVerdict(WrittenKey first)
     /// <summary>Whether it only moves the schedule that all sets and variants of a study share.</summary>
     public bool MovesOnlySchedule { get; set; }
 
+    /// <summary>For each run in which it takes no effect, the requirement that is not met.</summary>
     public List<KeyNeed> UnmetNeeds { get; } = [];
 
+    /// <summary>The position and name of each place that writes it.</summary>
     public HashSet<(SourcePosition, string)> Origins { get; } = [];
 
     /// <summary>The layers that write it.</summary>
@@ -26,6 +28,7 @@ internal sealed class KeyVerdict(WrittenKey first)
 /// <summary>Judges each written key of one scenario over all its sets and variants.</summary>
 internal sealed class KeyVerdicts
 {
+    /// <summary>A key of a set or variant is written to be compared, and is judged apart from the scenario's own.</summary>
     private readonly Dictionary<(bool IsCompared, string Path), KeyVerdict> verdicts = [];
 
     private readonly Dictionary<KeyLayer, WrittenKey[]> keysByLayer = [];
@@ -60,6 +63,7 @@ internal sealed class KeyVerdicts
         }
 
         if (text.Study is null) return;
+        // A study's key that is otherwise unused may still move its schedule.
         foreach (KeyVerdict verdict in Idle.ToArray())
         {
             if (!SharedSchedule.DependsOn(variants, verdict, changed => resolve(changed, null))) continue;

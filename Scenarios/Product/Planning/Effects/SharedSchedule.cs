@@ -16,10 +16,10 @@ internal static class SharedSchedule
         Scenario study = variants[0];
         if (key.Writers[0] is { Writer: KeyWriter.Challenge, Name: var challenge })
             return !AreAlike(study, variants.First(scenario => scenario.Variant == challenge));
-        WrittenScenario text = study.Inputs!.Text, without;
+        WrittenScenario without;
         try
         {
-            without = ScenarioFormat.Section.Read(Without(text.Source!, key.Origins, key.Key.IsRow));
+            without = ScenarioFormat.Section.Read(Without(study.Inputs!.Text.Source!, key.Origins, key.Key.IsRow));
         }
         catch (ScenarioException)
         {
@@ -29,7 +29,7 @@ internal static class SharedSchedule
         return resolve(without) is not { } other || !AreAlike(study, other);
     }
 
-    /// <summary>Whether a key is written to be compared, and all runs of the comparison have one schedule.</summary>
+    /// <summary>Whether a set or variant writes a key to compare its values, and all runs of that comparison still have the same schedule.</summary>
     public static bool IsSameInAll(IReadOnlyList<Scenario> variants, KeyVerdict key) =>
         key.Writers[0].Writer switch
         {

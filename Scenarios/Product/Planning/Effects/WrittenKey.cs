@@ -20,9 +20,7 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
     public YamlNode Value => value;
 
     /// <summary>Its path in a scenario. An image's keys name the image: <c>upgrade.images[new].bugs</c>.</summary>
-    public string Path => field ??= parent is null ? name
-        : parent.Name is "images" && parent.Parent?.Parent is null ? $"{parent.Path}[{Image}].{name}"
-        : $"{parent.Path}.{name}";
+    public string Path => field ??= parent is null ? name : $"{parent.Path}{ImageSuffix}.{name}";
 
     public string Root => parent?.Root ?? name;
 
@@ -44,21 +42,26 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
     /// <summary>The same in all scenarios that share the key through a YAML alias.</summary>
     public (SourcePosition, string) Origin => (value.At, name);
 
+    /// <summary>The image's name in brackets, for a key directly inside an entry of <c>upgrade.images</c>.</summary>
+    private string ImageSuffix => parent is { Name: "images", Parent: null or { Parent: null } } ? $"[{Image}]" : "";
+
     /// <summary>The keys of a layer, each section before its keys.</summary>
     /// <param name="layer">Keys of a scenario.</param>
     public static List<WrittenKey> AllIn(YamlMapping layer)
     {
         List<WrittenKey> all = [];
-        Collect(null, ScenarioFormat.Section.Fields, layer, all);
+        Collect(parent: null, ScenarioFormat.Section.Fields, layer, all);
         return all;
     }
 
     /// <summary>Another layer's value of this key; null if it has none.</summary>
-    public YamlNode? ValueIn(YamlMapping layer) =>
-        ((parent is null ? layer : parent.ValueIn(layer)) as YamlMapping)?.Find(name) is { } node
-        && (!node.SaysNothing || Field.IsClearedBy(node))
-            ? node
-            : null;
+    public YamlNode? ValueIn(YamlMapping layer)
+    {
+        YamlNode? section = parent is null ? layer : parent.ValueIn(layer);
+        if ((section as YamlMapping)?.Find(name) is not { } node) return null;
+        // An empty value counts as missing, except for a list that it clears.
+        return !node.SaysNothing || Field.IsClearedBy(node) ? node : null;
+    }
 
     /// <summary>Whether a higher layer replaces this key, or a section around it, by another value.</summary>
     public bool IsReplacedBy(YamlMapping layer)
@@ -80,6 +83,7 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
             WrittenKey key = new(parent, field.Key, field, entry.Value)
             {
                 Image = ImageIn(parent, field, keys),
+                // The parent holds a list if these keys are one of its items, or if it takes only lists and tables.
                 IsInList = parent is not null && (parent.IsInList || !ReferenceEquals(parent.Value, keys)
                     || !parent.Field.Shape.Forms.Any()),
             };

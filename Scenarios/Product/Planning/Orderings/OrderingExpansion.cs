@@ -6,7 +6,7 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Expands an <c>upgrade-study</c> with <c>orderings</c> into a scenario with a grid.</summary>
+/// <summary>Expands an <c>upgrade-study</c> with <c>orderings</c> into a scenario with a grid: a column for each arm (a set under one strategy), and a row for each order of one node's upgrade events.</summary>
 internal static class OrderingExpansion
 {
     private static readonly string[] ScenarioKeys =
@@ -59,7 +59,8 @@ internal static class OrderingExpansion
             .With((YamlMapping)At(text.Study!.Orderings!.At, keys)!);
         return ScenarioFormat.Section.Read(expanded) with
         {
-            Expanded = new ExpandedStudy(expanded, [.. Details(arms.Select(arm => arm.Arm))], [], default)
+            Expanded = new ExpandedStudy(
+                expanded, [.. Details(arms.Select(arm => arm.Arm))], Notes: [], Activation: default)
             {
                 Descriptions = SetFormat.Descriptions(arms.Select(arm => (arm.Name, arm.Set))),
                 OrderingArms = [.. arms.Select(arm => arm.Arm)],
@@ -92,11 +93,14 @@ internal static class OrderingExpansion
                 + $"beacon; in set '{set.Name}', write 'orderings: all' or remove 'max-version'");
         // Replace '+', which separates the parts of a grid cell's name.
         string name = set.Name.Replace('+', '-');
-        return study.Strategies.Select(strategy => (
-            text.Source!.Find("sets") is not { SaysNothing: false } ? strategy.Name
-                : study.Strategies.Count == 1 ? name
-                : $"{name}-{strategy.Name}",
-            OrderingArm.Of(study, strategy), set));
+        bool hasSets = text.Source!.Find("sets") is { SaysNothing: false };
+        return study.Strategies.Select(strategy => (NameOfArm(strategy), OrderingArm.Of(study, strategy), set));
+
+        string NameOfArm(StrategySetup strategy)
+        {
+            if (!hasSets) return strategy.Name;
+            return study.Strategies.Count == 1 ? name : $"{name}-{strategy.Name}";
+        }
     }
 
     private static IEnumerable<string> Details(IEnumerable<OrderingArm> arms)
@@ -121,12 +125,15 @@ internal static class OrderingExpansion
 
     private static void RejectOtherKeys(YamlNode? section, string[] allowed)
     {
-        if ((section as YamlMapping)?.Entries.FirstOrDefault(entry => !entry.Value.SaysNothing
-            && entry.Value is not YamlScalar { Text: Field.None or CompressionFormat.Auto }
-            && !allowed.Any(key => Suggestions.IsSame(key, entry.Key.Text))) is { Key: var other })
-            throw other.At.Error("'orderings' simulates fixed events on a fixed network, with all chunks affected and "
-                + $"no bug, so '{other.Text}' does not apply; remove it, or edit the output of 'flowsim plan FILE "
-                + "--expand'");
+        foreach (YamlEntry entry in (section as YamlMapping)?.Entries ?? [])
+        {
+            bool isUnset = entry.Value.SaysNothing
+                || entry.Value is YamlScalar { Text: Field.None or CompressionFormat.Auto };
+            if (isUnset || allowed.Any(key => Suggestions.IsSame(key, entry.Key.Text))) continue;
+            throw entry.Key.At.Error("'orderings' simulates fixed events on a fixed network, with all chunks affected "
+                + $"and no bug, so '{entry.Key.Text}' does not apply; remove it, or edit the output of 'flowsim plan "
+                + "FILE --expand'");
+        }
     }
 }
 

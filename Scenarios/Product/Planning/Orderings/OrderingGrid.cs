@@ -69,27 +69,16 @@ internal static class OrderingGrid
     {
         string version = PlannedChange.NewVersion(arm.IsPatch);
         UpgradePlan plan = arm.Strategy.PlanFor(
-            new PlannedChange(version, Activation, 1, Seconds(ActivationSeconds), arm.Difference)
+            new PlannedChange(version, Activation, ChunksAffected: 1, Seconds(ActivationSeconds), arm.Difference)
             {
                 Cap = arm.Cap,
                 SwapsVerifiers = arm.SwapsVerifiers,
             });
-        // If verifiers do not stop by themselves, no single upgrade time suits every chunk: the last chunks under the
-        // old rules arrive with the first under the new rules, once the executors are back. Upgrading one verifier
-        // early and one late keeps sealing live.
-        (Role Role, YamlMapping Of, int At)[] later = arm.SwapsVerifiers ?
-            [
-                (Role.Verification, Verifiers(1), ActivationSeconds - DowntimeSeconds),
-                (Role.Verification, Verifiers(3), ActivationSeconds + SwapDelaySeconds / 2),
-                (Role.Verification, Verifiers(2), ActivationSeconds + 3 * SwapDelaySeconds),
-            ]
-            : !arm.Strategy.HasActivation ? [.. Ordering.Roles.Select(role => (role, All(role), ActivationSeconds))]
-            // Consensus nodes' readiness signals activate the version one safety threshold later.
-            : plan.ActivatesItself ? [(Role.Consensus, All(Role.Consensus), ActivationSeconds - 26)]
-            : [];
+        (Role Role, YamlMapping Of, int At)[] later = RolloutsDuringRun(arm, plan);
         plan = plan with
         {
             Options = plan.Options.With("knowledge", arm.ForgetsBeacons ? "memory-only" : null),
+            // Without keys of its own, the old image has flow-go's support for versions, with which it stops late.
             Old = arm.StopsLate ? Mapping() : plan.Old,
             Rollouts = [.. later.Select(entry => new PlannedRollout(New, entry.Of, Seconds(entry.At), Seconds(0)))],
         };
@@ -101,6 +90,28 @@ internal static class OrderingGrid
         return Mapping(("name", Quoted(name)),
             ("protocol", plan.Governance.Count > 0 ? Mapping(("governance", plan.Governance)) : null),
             ("upgrade", plan.Written(images, New, StudyText.Format)));
+    }
+
+    /// <summary>The nodes that get the new image at a fixed time of the run, in seconds.</summary>
+    private static (Role Role, YamlMapping Of, int At)[] RolloutsDuringRun(OrderingArm arm, UpgradePlan plan)
+    {
+        // If verifiers do not stop by themselves, no single upgrade time suits every chunk: the last chunks under the old rules arrive with the first under the new rules, once the executors are back. Upgrading one verifier early and one late keeps sealing live.
+        if (arm.SwapsVerifiers)
+        {
+            return
+            [
+                (Role.Verification, Verifiers(1), ActivationSeconds - DowntimeSeconds),
+                (Role.Verification, Verifiers(3), ActivationSeconds + SwapDelaySeconds / 2),
+                (Role.Verification, Verifiers(2), ActivationSeconds + 3 * SwapDelaySeconds),
+            ];
+        }
+
+        if (!arm.Strategy.HasActivation)
+            return [.. Ordering.Roles.Select(role => (role, All(role), ActivationSeconds))];
+        // Consensus nodes' readiness signals activate the version one safety threshold later.
+        const int SignalLeadSeconds = 26;
+        if (!plan.ActivatesItself) return [];
+        return [(Role.Consensus, All(Role.Consensus), ActivationSeconds - SignalLeadSeconds)];
     }
 
     /// <summary>
@@ -143,7 +154,7 @@ internal static class OrderingGrid
         return Mapping(("name", ordering.Name), ("of", nodes),
             ("protocol", joins ? Mapping(("members", List(Leaver, Mapping(("of", nodes), ("joins", 1))))) : null),
             ("upgrade", Mapping(("mistakes",
-                List([missesRollout ? Act(ActFormat.Swap, nodes, 1, Old) : null, .. acts])))),
+                List([missesRollout ? Act(ActFormat.Swap, nodes, at: 1, Old) : null, .. acts])))),
             ("faults", !isOffline ? null : List(Mapping(("crash", nodes),
                 ("during", FormattableString.Invariant($"{(joins ? 0 : stateAt)}s..{at}s"))))));
     }

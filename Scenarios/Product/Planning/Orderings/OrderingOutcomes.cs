@@ -12,6 +12,7 @@ namespace FlowSim.Scenarios.Planning;
 /// </summary>
 internal static class OrderingOutcomes
 {
+    /// <summary>The outcomes by arm and ordering, one for each of <see cref="Ordering.Roles"/>.</summary>
     private static readonly ConcurrentDictionary<(OrderingArm, string), Lazy<OrderingOutcome[]>> Cache = [];
 
     /// <summary>
@@ -29,10 +30,12 @@ internal static class OrderingOutcomes
     public static OrderingOutcome In(Measurement run, Ordering ordering)
     {
         if (DivergedIn(run, ordering) is not null) return OrderingOutcome.Diverges;
+        // The node's processes that still ran when its observation began.
         ProcessStart[] starts = [.. run.Starts.Where(start => Matches(ordering, start.Node)
             && !(start.EndedAtSeconds < OrderingGrid.BeginOf(ordering)))];
-        if (run.Divergence!.Cases.Any(nodeCase => nodeCase.IsStuck && Matches(ordering, nodeCase.Node))
-            || starts is not [.., { EndedBy: null, WorksSinceSeconds: >= 0 }]) return OrderingOutcome.Stuck;
+        bool worksAtEnd = starts is [.., { EndedBy: null, WorksSinceSeconds: >= 0 }];
+        if (run.Divergence!.Cases.Any(nodeCase => nodeCase.IsStuck && Matches(ordering, nodeCase.Node)) || !worksAtEnd)
+            return OrderingOutcome.Stuck;
         // A downtime longer than an ordinary restart means that the node waited for its operator.
         return starts.Zip(starts.Skip(1)).Any(pair => pair.First.EndedBy == StopCause.Outdated
             && pair.Second.StartedAtSeconds - pair.First.EndedAtSeconds > OrderingGrid.DowntimeSeconds + 1)
@@ -53,9 +56,8 @@ internal static class OrderingOutcomes
         YamlMapping scenario = Yaml.Mapping(("name", "ordering"), ("question", "Is this ordering safe?"),
                 ("profile", "mainnet-2026"), ("seeds", Yaml.List(1)))
             .With(OrderingGrid.Keys([OrderingGrid.Strategy(arm.Strategy.Name, arm)], [gridCase]));
-        PlannedRun run = Plan.Of(ScenarioFile.Of("ordering.yaml",
-            BlockText.Format(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))))),
-                checksInvariants: false)[0];
+        ScenarioFile file = ScenarioFile.Of("ordering.yaml", LoneScenario.TextOf(scenario));
+        PlannedRun run = Plan.Of(file, checksInvariants: false)[0];
         var observer = new RunObserver(run.Key, run.Spec, run.Scenario.WarmupViews);
         return observer.Measure(Simulation.Run(run.Spec, [observer]));
     }

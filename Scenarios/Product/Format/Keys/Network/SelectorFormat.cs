@@ -28,6 +28,7 @@ internal static class SelectorFormat
         "A name for these nodes, such as canaries. Any other selector of the run gets the same nodes with this key "
         + "alone. Without a name, each selector draws its own.");
 
+    /// <summary>An item of <c>except</c>. For <c>{ group: canaries }</c>, the error advises the bare name.</summary>
     private static readonly ScalarShape<string> Excluded =
         new(Word.Expected, Scalars.Text.Parse, () => Word.Schema(isPartial: false))
         {
@@ -50,7 +51,7 @@ internal static class SelectorFormat
         [Names, RoleField, Region, Operator, Cluster, Except, Count, Share, Group], Build)
     { KeyAdvice = KeyHints.InSelector };
 
-    /// <summary>A selector that a higher layer replaces whole, unless that has only a count or a share.</summary>
+    /// <summary>A selector that replaces the one that it overrides, such as a set's over its scenario's, instead of being merged key by key. A lone <c>count</c> or <c>share</c> is still merged.</summary>
     internal static readonly YamlShape<WrittenSelector> Replaced =
         new MappedShape<WrittenSelector, WrittenSelector>(Section, (selector, _) => selector)
         {
@@ -60,8 +61,9 @@ internal static class SelectorFormat
     /// <summary>One side of a partition: a node selector, or null for all remaining nodes.</summary>
     public static readonly YamlShape<WrittenSelector?> Side = new EitherShape<WrittenSelector?>(
         "a node selector, or 'rest'",
-        new MappedShape<string, WrittenSelector?>(Scalars.OneOf("'rest'", ["rest"]), (_, _) => null), null,
-        new MappedShape<WrittenSelector, WrittenSelector?>(Section, (selector, _) => selector));
+        scalar: new MappedShape<string, WrittenSelector?>(Scalars.OneOf("'rest'", ["rest"]), (_, _) => null),
+        list: null,
+        mapping: new MappedShape<WrittenSelector, WrittenSelector?>(Section, (selector, _) => selector));
 
     private static WrittenSelector Build(SectionReader at)
     {
@@ -69,12 +71,13 @@ internal static class SelectorFormat
             throw at.Error("'count' and 'share' are mutually exclusive; keep one", Share);
         if (!Section.Fields.Any(at.Has))
             throw at.Error("this selector is empty; write for instance { role: consensus }");
-        Role? role = at.Has(RoleField) ? at.Get(RoleField) : at.Has(Cluster) ? Role.Collection : null;
+        Role? impliedRole = at.Has(Cluster) ? Role.Collection : null;
+        Role? role = at.Has(RoleField) ? at.Get(RoleField) : impliedRole;
         if (at.Has(Cluster) && role is not Role.Collection)
             throw at.Error("only collection nodes form clusters; remove 'role' or 'cluster'", Cluster, RoleField);
-        return new WrittenSelector(at.At, at.Or(Names, null!), role,
-            at.Or(Region, null!), at.Or(Operator, null!), at.Has(Count) ? at.Get(Count) : null,
-            at.Has(Share) ? at.Get(Share) : null)
+        return new WrittenSelector(at.At, at.Or(Names, null!), role, at.Or(Region, null!), at.Or(Operator, null!),
+            Count: at.Has(Count) ? at.Get(Count) : null,
+            SharePerMillion: at.Has(Share) ? at.Get(Share) : null)
         {
             Cluster = at.Has(Cluster) ? (int)at.Get(Cluster) : null,
             Except = at.Or(Except, []),

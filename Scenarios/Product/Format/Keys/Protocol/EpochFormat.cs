@@ -20,6 +20,7 @@ internal sealed record EpochPlan(ulong Views, long TargetSeconds, long BehindSec
     /// <summary>The target view time τ0 in seconds, for display.</summary>
     public decimal TargetViewTime => (decimal)TargetSeconds / Views;
 
+    /// <summary>The target view time τ0, as a duration.</summary>
     public SimDuration TargetView => new((long)(TargetViewTime * SimDuration.NanosecondsPerSecond));
 
     /// <summary>The protocol state at the start of the run.</summary>
@@ -29,6 +30,7 @@ internal sealed record EpochPlan(ulong Views, long TargetSeconds, long BehindSec
     /// <summary>The zero-based epoch of a view.</summary>
     public ulong EpochOf(ulong view) => view < FirstViewOf(1) ? 0 : (view - FirstViewOf(1)) / Views + 1;
 
+    /// <summary>The first view of a zero-based epoch. With a <see cref="State"/>, epoch 0 has that state's length.</summary>
     public ulong FirstViewOf(ulong epoch) => epoch == 0 ? 0 : (State?.Views ?? Views) + (epoch - 1) * Views;
 }
 
@@ -38,7 +40,7 @@ internal static class EpochFormat
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
     public static readonly Field<long> Views = new("views", Applies.Always, Scalars.Whole(20, 100_000_000),
-        "Views per epoch; mainnet has 756,000.", true);
+        "Views per epoch; mainnet has 756,000.", isRequired: true);
 
     public static readonly Field<SimDuration> TargetViewTime = new("target-view-time", Applies.Always,
         Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(3600)),
@@ -59,8 +61,8 @@ internal static class EpochFormat
         + "from the seed; or a list of node names that lead one view each in turn. Default weighted-random.");
 
     public static readonly Section<EpochPlan> Section = new(
-        "epoch", [Views, TargetViewTime, TargetDuration, BehindSchedule, Leaders], Build, TargetViewTime,
-            TargetDuration);
+        "epoch", [Views, TargetViewTime, TargetDuration, BehindSchedule, Leaders], Build,
+        exactlyOne: [TargetViewTime, TargetDuration]);
 
     private static EpochPlan Build(SectionReader at)
     {
@@ -76,6 +78,7 @@ internal static class EpochFormat
         return new EpochPlan((ulong)views, target, behind) { Leaders = at.Or(Leaders, null) };
     }
 
+    /// <summary>The epoch's length, views × view time, which must be whole seconds and at most a year.</summary>
     private static long SecondsOf(SectionReader at, long views, SimDuration viewTime)
     {
         Int128 total = (Int128)views * viewTime.Nanoseconds;
@@ -117,15 +120,13 @@ internal static class LeaderFormat
     /// <summary>Parses <c>leaders</c>; null means weighted random selection.</summary>
     public static readonly YamlShape<WrittenLeaders?> Shape = new EitherShape<WrittenLeaders?>(
         "'weighted-random', 'round-robin' or a list of consensus nodes",
-        new MappedShape<string, WrittenLeaders?>(Scalars.OneOf("a leader selection rule",
-            ["weighted-random", RoundRobin]),
-            (rule, node) => rule == RoundRobin
-                ? new WrittenLeaders(node.At, null)
-                : null),
-        new MappedShape<IReadOnlyList<YamlScalar>, WrittenLeaders?>(
+        scalar: new MappedShape<string, WrittenLeaders?>(
+            Scalars.OneOf("a leader selection rule", ["weighted-random", RoundRobin]),
+            (rule, node) => rule == RoundRobin ? new WrittenLeaders(node.At, Names: null) : null),
+        list: new MappedShape<IReadOnlyList<YamlScalar>, WrittenLeaders?>(
             new ListShape<YamlScalar>("a list of at least one consensus node", Name, 1, 10_000),
             (names, node) => new WrittenLeaders(node.At, names)),
-        null);
+        mapping: null);
 }
 
 /// <summary>The length of a run; exactly one field is set.</summary>
@@ -145,23 +146,27 @@ internal static class LengthFormat
             "Simulated time.");
 
     public static readonly Section<RunLength> Section = new("duration", [Epochs, Views, Time],
-        at => new RunLength(at.Has(Epochs) ? at.Get(Epochs) : null, at.Has(Views) ? at.Get(Views) : null,
-            at.Has(Time) ? at.Get(Time) : null),
-        Epochs, Views, Time)
+        at => new RunLength(
+            Epochs: at.Has(Epochs) ? at.Get(Epochs) : null,
+            Views: at.Has(Views) ? at.Get(Views) : null,
+            Time: at.Has(Time) ? at.Get(Time) : null),
+        exactlyOne: [Epochs, Views, Time])
     {
         Advice = node => node is YamlScalar { Text: var count } && Epochs.Shape.Takes(node)
             ? $"write '{count}s', '{{ epochs: {count} }}' or '{{ views: {count} }}'"
             : null,
     };
 
-    /// <summary>
-    /// Parses <c>duration</c>, including the short forms <c>2m</c>, <c>300 views</c> and <c>2 epochs</c>.
-    /// </summary>
+    /// <summary>The short forms of <c>duration</c>: <c>2m</c>, <c>300 views</c> and <c>2 epochs</c>.</summary>
+    private static readonly ScalarShape<string> ShortForm = new("a run length such as 2m", text => text,
+        schema: () => Time.Shape.Schema(isPartial: false)
+            .Also($"{Spellings.Number}(?: ?[kKM])? *{Spellings.AnyCase("(?:view|epoch)s?")}"));
+
+    /// <summary>Parses <c>duration</c>, as a section or in a short form.</summary>
     internal static readonly YamlShape<RunLength> Shape = new EitherShape<RunLength>("a run length such as 2m",
-        new MappedShape<string, RunLength>(
-            new ScalarShape<string>("a run length such as 2m", text => text, () => Time.Shape.Schema(isPartial: false)
-                .Also($"{Spellings.Number}(?: ?[kKM])? *{Spellings.AnyCase("(?:view|epoch)s?")}")),
-            (_, node) => Section.Read(ExpandShortForm((YamlScalar)node))), null, Section);
+        scalar: new MappedShape<string, RunLength>(ShortForm,
+            (_, node) => Section.Read(ExpandShortForm((YamlScalar)node))),
+        list: null, mapping: Section);
 
     /// <summary>
     /// Expands a short form such as <c>2m</c> into a mapping. A bare number is kept, so that the error lists its
@@ -170,12 +175,12 @@ internal static class LengthFormat
     private static YamlNode ExpandShortForm(YamlScalar written)
     {
         string text = Keyboard.Typed(written.Text);
-        Match counted = Regex.Match(text, @"^([0-9].*?) *(view|epoch)s?\z",
+        Match counted = Regex.Match(text, @"^(?<count>[0-9].*?) *(?<unit>view|epoch)s?\z",
             RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
         bool isDuration = text.Any(char.IsDigit) && text.Any(sign => char.IsLetter(sign) || sign is ':');
         if (!counted.Success && !isDuration) return written;
         (string key, string value) = counted.Success
-            ? (counted.Groups[2].Value.ToLowerInvariant() + "s", counted.Groups[1].Value)
+            ? (counted.Groups["unit"].Value.ToLowerInvariant() + "s", counted.Groups["count"].Value)
             : (Time.Key, written.Text);
         return new YamlMapping(written.At, [new(written with { Text = key }, written with { Text = value })]);
     }

@@ -14,7 +14,7 @@ internal sealed record WrittenGovernance(SimTime Time, ContractCall? Call, Writt
     /// <summary>The consensus parameters to set; null for other actions.</summary>
     public WrittenParameter? Parameters { get; init; }
 
-    /// <inheritdoc cref="GovernanceAct.AwaitsRollouts"/>
+    /// <summary>Whether the action also waits until the upgrade's rollouts have finished.</summary>
     internal bool AwaitsRollouts { get; init; }
 
     /// <summary>The activation view; null if the action has none.</summary>
@@ -34,14 +34,14 @@ internal sealed record WrittenGovernance(SimTime Time, ContractCall? Call, Writt
     };
 }
 
-/// <summary>An entry of a protocol's <c>governance</c>: a transaction of the service account.</summary>
+/// <summary>An entry of a protocol's <c>governance</c>: a transaction of the service account. It has a time and exactly one of <see cref="Kinds"/>. An action's nested keys are declared before the action.</summary>
 internal static class GovernanceFormat
 {
     private const long Max = 1_000_000_000;
 
     private static readonly Field<SimDuration> At = new("at", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
-        "When the transaction is submitted to an access node.", true);
+        "When the transaction is submitted to an access node.", isRequired: true);
 
     internal static readonly Field<bool> AfterRollouts = new("after-rollouts", Applies.WithRollouts, Scalars.Truth,
         "Whether a 'protocol-version' or 'execution-version' also waits until all rollouts have finished, and their "
@@ -82,10 +82,10 @@ internal static class GovernanceFormat
         "Sets an epoch extension's length in views. No contract of Flow emits this event.");
 
     private static readonly Field<long> Version = new("version", Applies.Always, Scalars.Version(1_000),
-        "The new version.", true);
+        "The new version.", isRequired: true);
 
     private static readonly Field<long> View = new("view", Applies.Always, Scalars.Whole(0, Max),
-        "The activation view.", true);
+        "The activation view.", isRequired: true);
 
     private static readonly Field<ContractCall> Protocol = new("protocol-version", Applies.Always,
         new Section<ContractCall>("a protocol version", [Version, View], at => Emitted(
@@ -98,10 +98,10 @@ internal static class GovernanceFormat
         "Schedules an upgrade of the execution version alone at a view. The chain starts at execution version 0.");
 
     private static readonly Field<long> Height = new("height", Applies.Always, Scalars.Whole(0, Max),
-        "The first height that requires the version.", true);
+        "The first height that requires the version.", isRequired: true);
 
     private static readonly Field<string> Software = new("version", Applies.Always, Scalars.Text, "A semantic version.",
-        true);
+        isRequired: true);
 
     private static readonly Field<ContractCall> Boundary = new("version-boundary", Applies.Always,
         new Section<ContractCall>("a version boundary", [Height, Software, MaxVersionFormat.OfBoundary],
@@ -114,7 +114,7 @@ internal static class GovernanceFormat
     private static readonly Field<long> Freeze = new("freeze-period", Applies.Always, Scalars.Whole(0, Max),
         "Sets the freeze period: the number of blocks before a boundary in which it can no longer be changed.");
 
-    private static readonly Field<(ulong View, Func<Parameters, Parameters> Over)> Parameters = new("parameters",
+    private static readonly Field<(ulong View, Func<Parameters, Parameters> Apply)> Parameters = new("parameters",
         Applies.Always,
         new Section<(ulong, Func<Parameters, Parameters>)>("a parameter change",
             [View, .. ParameterFormat.LiveSettings.Fields()], ParametersOf),
@@ -125,14 +125,16 @@ internal static class GovernanceFormat
         [Eject, Recover, Extension, Protocol, Execution, Parameters, Boundary, Delete, Freeze];
 
     public static readonly YamlShape<WrittenGovernance> Shape = new MappedShape<WrittenGovernance, WrittenGovernance>(
-        new Section<WrittenGovernance>("a governance action", [At, .. Kinds, AfterRollouts], Build, [.. Kinds]),
+        new Section<WrittenGovernance>("a governance action", [At, .. Kinds, AfterRollouts], Build,
+            exactlyOne: Kinds),
         (action, node) => action with { Written = node });
 
+    /// <summary>Reads an action. <see cref="Shape"/> then sets its source YAML to the whole entry.</summary>
     private static WrittenGovernance Build(SectionReader at) =>
         new(SimTime.Zero + at.Get(At), CallOf(at), at.Or(Eject, null!), at.Node(At)!)
         {
             Parameters = at.Has(Parameters)
-                ? new WrittenParameter(at.Node(Parameters)!.At, at.Get(Parameters).Over)
+                ? new WrittenParameter(at.Node(Parameters)!.At, at.Get(Parameters).Apply)
                 : null,
             AwaitsRollouts = AwaitsRollouts(at),
         };
@@ -146,18 +148,21 @@ internal static class GovernanceFormat
         return awaits;
     }
 
-    private static ContractCall? CallOf(SectionReader at) =>
-        at.Has(Recover) ? at.Get(Recover)
-        : at.Has(Extension) ? Emitted(new ServiceEvent.SetEpochExtensionViewCount((ulong)at.Get(Extension)))
-        : at.Has(Protocol) ? at.Get(Protocol)
-        : at.Has(Execution) ? at.Get(Execution)
-        : at.Has(Parameters) ? Emitted(new ServiceEvent.SetParameters(0, new View(at.Get(Parameters).View)))
-        : at.Has(Boundary) ? at.Get(Boundary)
-        : at.Has(Delete) ? new ContractCall.DeleteBoundary(new Height((ulong)at.Get(Delete)))
-        : at.Has(Freeze) ? new ContractCall.SetFreezePeriod((ulong)at.Get(Freeze))
-        : null;
+    /// <summary>The action's contract call; null for an ejection, whose nodes are selected later.</summary>
+    private static ContractCall? CallOf(SectionReader at)
+    {
+        if (at.Has(Recover)) return at.Get(Recover);
+        if (at.Has(Extension)) return Emitted(new ServiceEvent.SetEpochExtensionViewCount((ulong)at.Get(Extension)));
+        if (at.Has(Protocol)) return at.Get(Protocol);
+        if (at.Has(Execution)) return at.Get(Execution);
+        if (at.Has(Parameters)) return Emitted(new ServiceEvent.SetParameters(0, new View(at.Get(Parameters).View)));
+        if (at.Has(Boundary)) return at.Get(Boundary);
+        if (at.Has(Delete)) return new ContractCall.DeleteBoundary(new Height((ulong)at.Get(Delete)));
+        if (at.Has(Freeze)) return new ContractCall.SetFreezePeriod((ulong)at.Get(Freeze));
+        return null;
+    }
 
-    private static (ulong View, Func<Parameters, Parameters> Over) ParametersOf(SectionReader at) =>
+    private static (ulong View, Func<Parameters, Parameters> Apply) ParametersOf(SectionReader at) =>
         ParameterFormat.LiveSettings.Any(setting => at.Has(setting.Field))
             ? ((ulong)at.Get(View), parameters => ParameterFormat.LiveSettings.Read(at, parameters))
             : throw at.Error("this sets no parameter; add one next to 'view', such as 'hotstuff-min-timeout: 1500ms'");

@@ -8,12 +8,12 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Written">The selector's source YAML.</param>
 internal sealed record WrittenNodeSwitches(WrittenSelector Nodes, YamlMapping Switches, YamlNode Written);
 
-/// <summary>The pipeline switches that single nodes and images override.</summary>
+/// <summary>The pipeline switches that single nodes (<c>node-switches</c>) and images (<c>switches</c>, <c>flags</c>) override. They stay YAML until <see cref="Over"/> applies them to one node. A switch's reader is the role that it affects.</summary>
 internal static class OwnSwitchesFormat
 {
     private const string OneLimit = "FlowSim validates every block against one limit";
 
-    /// <summary>Why all nodes must share a switch.</summary>
+    /// <summary>The switches that all nodes must share, each with the reason that its error gives.</summary>
     private static readonly Dictionary<string, string> RunWide = new()
     {
         ["chunk-alpha"] = "consensus and verification nodes must compute the same chunk assignments",
@@ -53,19 +53,21 @@ internal static class OwnSwitchesFormat
     { NoEstimateIf = _ => true };
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
-        "The nodes. If one role reads all the switches, 'role' defaults to it.", true);
+        "The nodes. If one role reads all the switches, 'role' defaults to it.", isRequired: true);
 
     private static readonly Field<YamlMapping> OfNodes = new("switches", Applies.Always, Section,
-        "Their switches. A key that is left out keeps its run-wide value.", true);
+        "Their switches. A key that is left out keeps its run-wide value.", isRequired: true);
+
+    private static readonly Section<WrittenNodeSwitches> EntrySection =
+        new("an entry of node-switches", [OfKey, OfNodes], Entry)
+        {
+            KeyAdvice = entry => entry.Key.Text is "flags" || Readers.ContainsKey(entry.Key.Text)
+                ? "write each as a key under this entry's 'switches', as in 'switches: { chunk-workers: 5 }'"
+                : null,
+        };
 
     public static readonly Field<IReadOnlyList<WrittenNodeSwitches>> Key = new("node-switches", Applies.Always,
-        new ListShape<WrittenNodeSwitches>("a list of nodes with their switches",
-            new Section<WrittenNodeSwitches>("an entry of node-switches", [OfKey, OfNodes], Entry)
-            {
-                KeyAdvice = entry => entry.Key.Text is "flags" || Readers.ContainsKey(entry.Key.Text)
-                    ? "write each as a key under this entry's 'switches', as in 'switches: { chunk-workers: 5 }'"
-                    : null,
-            }, 0, 100),
+        new ListShape<WrittenNodeSwitches>("a list of nodes with their switches", EntrySection, min: 0, max: 100),
         "Overrides 'switches' for some nodes. If two entries give a node the same key, the later one applies.");
 
     /// <summary>The role that reads a switch or a consensus parameter.</summary>
@@ -80,8 +82,7 @@ internal static class OwnSwitchesFormat
         return RoleSettings.Read(values, Settings.Read(values, spec));
     }
 
-    /// <summary>All that an image's switches and lines of flags set, as keys; null if it has neither.</summary>
-    /// <param name="sections">The sections that may have these two keys.</param>
+    /// <summary>Joins the <c>switches</c> and <c>flags</c> of an image's sections into one mapping of keys; null if all are missing or empty.</summary>
     public static YamlMapping? In(params YamlNode?[] sections)
     {
         YamlMapping[] parts =
@@ -105,9 +106,7 @@ internal static class OwnSwitchesFormat
     private static bool IsAheadOfFlowGo(YamlEntry entry) =>
         entry.Key.Text is PipelineSwitches.WhenCertified && Scalars.Truth.Read(entry.Value);
 
-    /// <summary>
-    /// The role that reads a setting. Copying the setting replaces only that role's part of the pipeline.
-    /// </summary>
+    /// <summary>The role that reads a setting. The pipeline has an immutable record per role, and copying a setting onto itself recreates only the record that holds it.</summary>
     private static Role ReaderOf(Setting<PipelineSpec> setting)
     {
         PipelineSpec defaults = RoleSettings.Default, copy = setting.Copy(defaults, defaults);
@@ -117,7 +116,7 @@ internal static class OwnSwitchesFormat
         return ReferenceEquals(copy.Access, defaults.Access) ? Role.Verification : Role.Access;
     }
 
-    /// <summary>Checks each value. Their combinations depend on the other layers.</summary>
+    /// <summary>Validates each value and returns the YAML. Combinations are validated when a node's overrides are applied.</summary>
     private static YamlMapping Checked(SectionReader at)
     {
         Settings.Read(at, RoleSettings.Default);
@@ -139,7 +138,9 @@ internal static class OwnSwitchesFormat
         List<YamlEntry> entries = [];
         foreach ((RoleFlag flag, YamlScalar value) in Flags.OfRoles(Yaml.Mapping(("flags", line))))
         {
-            string? why = flag.Section is ["pipeline", ..] ? RunWide.GetValueOrDefault(flag.Field.Key)
+            bool isPipelineFlag = flag.Section is ["pipeline", ..];
+            string? why = isPipelineFlag
+                ? RunWide.GetValueOrDefault(flag.Field.Key)
                 : $"FlowSim has one '{flag.Section[0]}' section for all of them";
             if (why is not null)
                 throw value.At.Error($"--{flag.Name} cannot differ between nodes, as {why}; move it to the scenario's "
@@ -150,11 +151,15 @@ internal static class OwnSwitchesFormat
         return new YamlMapping(line.At, entries);
     }
 
+    /// <summary>Rejects a <c>--name</c> that is the key of a switch, but no flag of flow-go.</summary>
     private static void RejectKeysWithoutFlag(YamlNode line)
     {
-        foreach (Match name in Regex.Matches(FlowText.Format(line), "(?<=--)[a-z][a-z-]*"))
+        const string nameAfterDashes = "(?<=--)[a-z][a-z-]*";
+        foreach (Match name in Regex.Matches(FlowText.Format(line), nameAfterDashes))
         {
-            if (!Readers.ContainsKey(name.Value) || RoleFlag.Meant(name.Value) is not null) continue;
+            if (!Readers.ContainsKey(name.Value)) continue;
+            bool resemblesFlag = RoleFlag.Meant(name.Value) is not null;
+            if (resemblesFlag) continue;
             bool isLive = RoleSettings.Throttle.Any(setting => setting.Field.Key == name.Value);
             throw line.At.Error($"flow-go has no flag --{name.Value}; write it as a key under 'switches'"
                 + (isLive ? $", or under the scenario's '{SetConfigFormat.Name}' to change it without a restart" : ""));

@@ -109,15 +109,19 @@ internal static class ParameterFormat
     public static readonly Section<Parameters> Section = new("parameters",
         [.. FlagFields, Constants, RulesFormat.Key, RoleSettings.Sync], Build);
 
-    private static Parameters Over(Parameters parameters, SectionReader at,
-        Field<Func<Parameters, Parameters>> rules) =>
-        at.Or(rules, same => same)(at.Or(Constants, same => same)(FlagSettings.Read(at, parameters)));
+    /// <summary>Applies a section's flags, then its constants, then its rules.</summary>
+    private static Parameters Over(Parameters parameters, SectionReader at, Field<Func<Parameters, Parameters>> rules)
+    {
+        Func<Parameters, Parameters> applyRules = at.Or(rules, unchanged => unchanged);
+        Func<Parameters, Parameters> applyConstants = at.Or(Constants, unchanged => unchanged);
+        return applyRules(applyConstants(FlagSettings.Read(at, parameters)));
+    }
 
     private static Parameters Build(SectionReader at)
     {
         Parameters parameters = Over(Parameters.Shipped, at, RulesFormat.Key);
-        if (at.Or(RoleSettings.Sync, SyncConfig.FlowGo) is var sync && sync != SyncConfig.FlowGo)
-            parameters = parameters with { Sync = sync };
+        SyncConfig sync = at.Or(RoleSettings.Sync, SyncConfig.FlowGo);
+        if (sync != SyncConfig.FlowGo) parameters = parameters with { Sync = sync };
         return Refusal(parameters) is { } why ? throw LocateError(at, parameters, why) : parameters;
     }
 
@@ -128,12 +132,14 @@ internal static class ParameterFormat
             return $"the controller rule '{rule.Name}' needs cruise-ctl-enabled";
         try
         {
+            // The constructors validate their configurations; their other arguments do not matter here.
             _ = new TimeoutController(parameters.Pacemaker);
             _ = new CruiseControl(parameters.CruiseControl, default, default, null);
             return null;
         }
         catch (ArgumentException refused)
         {
+            // Drop the suffix that .NET appends to the message.
             return refused.Message.Split(" (Parameter ")[0];
         }
     }
@@ -158,8 +164,9 @@ internal static class ParameterFormat
         foreach (Setting<Parameters> setting in all)
         {
             YamlNode? written = at.Node(setting.Field) ?? constants?.Find(setting.Field.Key);
-            if (written is not null && written.At.File == at.At.File
-                && Refusal(setting.Copy(Parameters.Shipped, parameters)) is null) return written.At.Error(text);
+            if (written is null || written.At.File != at.At.File) continue;
+            Parameters withDefault = setting.Copy(from: Parameters.Shipped, to: parameters);
+            if (Refusal(withDefault) is null) return written.At.Error(text);
         }
 
         return at.At.Error(text);

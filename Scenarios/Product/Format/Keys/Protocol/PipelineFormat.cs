@@ -38,28 +38,27 @@ internal static class PipelineFormat
     private const double Billion = 1_000_000_000;
 
     private static readonly Field<long> Clusters = new("clusters", Applies.Always, Scalars.Whole(1, 1_000),
-        "Collection clusters per epoch.", true);
+        "Collection clusters per epoch.", isRequired: true);
 
     private static readonly Field<Workload> Work = new("workload", Applies.Always, WorkloadFormat.Section,
-        "The client requests that access nodes receive.", true);
+        "The client requests that access nodes receive.", isRequired: true);
 
     private static readonly Field<string> Name = new("name", Applies.Always, Scalars.Name,
-        "Nodes with the same behaviour name deviate from the others on the same chunks.", true);
+        "Nodes with the same behaviour name deviate from the others on the same chunks.", isRequired: true);
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
-        "The execution or verification nodes with this behaviour.", true);
+        "The execution or verification nodes with this behaviour.", isRequired: true);
 
     private static readonly Field<double> Sensitivity = new("sensitivity", Applies.Always, Scalars.Real(0, 1),
-        "Probability that a chunk gets a different result: 0 never, 1 always.", true)
+        "Probability that a chunk gets a different result: 0 never, 1 always.", isRequired: true)
     {
         Synonyms = ["chunks-affected", "chance"],
     };
 
     private static readonly Field<IReadOnlyList<WrittenBehaviour>> Behaviours = new("behaviours", Applies.Always,
-        new ListShape<WrittenBehaviour>("a list of behaviours", new Section<WrittenBehaviour>(
-            "a behaviour", [Name, OfKey, Sensitivity, DifferenceFormat.Key], at => new WrittenBehaviour(
-                at.Get(Name), at.Get(OfKey), (long)Math.Round(at.Get(Sensitivity) * Billion), at.Node(OfKey)!)
-            { Difference = at.Or(DifferenceFormat.Key, default) }), 0, 100),
+        new ListShape<WrittenBehaviour>("a list of behaviours",
+            new Section<WrittenBehaviour>("a behaviour", [Name, OfKey, Sensitivity, DifferenceFormat.Key],
+                ReadBehaviour), min: 0, max: 100),
         "Nodes that execute or verify differently from the specification. If two entries select a node, the first "
         + "applies.");
 
@@ -67,20 +66,29 @@ internal static class PipelineFormat
         "Protocol variants: rules that changed in flow-go, that operators configure, or that the model infers.");
 
     public static readonly Section<WrittenPipeline> Section = new("pipeline",
-        [Clusters, Work, Behaviours, Switches, OwnSwitchesFormat.Key], at =>
+        [Clusters, Work, Behaviours, Switches, OwnSwitchesFormat.Key], Build);
+
+    private static WrittenBehaviour ReadBehaviour(SectionReader at) =>
+        new(at.Get(Name), at.Get(OfKey), (long)Math.Round(at.Get(Sensitivity) * Billion), at.Node(OfKey)!)
         {
-            WrittenSwitches switches = at.Or(Switches, PipelineSwitches.Section.Read(new YamlMapping(at.At, [])));
-            PipelineSpec spec = switches.Spec with
-            {
-                Workload = at.Get(Work),
-                Clusters = switches.Spec.Clusters with { Count = (int)at.Get(Clusters) },
-            };
-            return new WrittenPipeline(spec, at.Or(Behaviours, []), at.At)
-            {
-                EmergencySealers = switches.Emergency,
-                NodeSwitches = at.Or(OwnSwitchesFormat.Key, []),
-            };
-        });
+            Difference = at.Or(DifferenceFormat.Key, default),
+        };
+
+    private static WrittenPipeline Build(SectionReader at)
+    {
+        WrittenSwitches defaultSwitches = PipelineSwitches.Section.Read(new YamlMapping(at.At, []));
+        WrittenSwitches switches = at.Or(Switches, defaultSwitches);
+        PipelineSpec spec = switches.Spec with
+        {
+            Workload = at.Get(Work),
+            Clusters = switches.Spec.Clusters with { Count = (int)at.Get(Clusters) },
+        };
+        return new WrittenPipeline(spec, at.Or(Behaviours, []), at.At)
+        {
+            EmergencySealers = switches.Emergency,
+            NodeSwitches = at.Or(OwnSwitchesFormat.Key, []),
+        };
+    }
 }
 
 /// <summary>The parsed protocol <c>switches</c> of a pipeline, with node selectors not yet resolved.</summary>
@@ -130,10 +138,10 @@ internal static class WorkloadFormat
     ];
 
     private static readonly Field<double> StepRate = new("rate", Applies.Always, Scalars.Real(0, 1_000_000),
-        "Requests per second in this period, instead of the workload's rate.", true);
+        "Requests per second in this period, instead of the workload's rate.", isRequired: true);
 
     private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
-        "The period, such as 60s..360s, or 60s.. for the rest of the run.", true);
+        "The period, such as 60s..360s, or 60s.. for the rest of the run.", isRequired: true);
 
     private static readonly Field<IReadOnlyList<LoadStep>> Steps = new("steps", Applies.Always,
         new ListShape<LoadStep>("a list of load steps", new Section<LoadStep>("a load step", [StepRate, During],

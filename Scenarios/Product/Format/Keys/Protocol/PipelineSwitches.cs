@@ -18,14 +18,15 @@ internal static class PipelineSwitches
 
     private static readonly Settings<PipelineSpec> Settings = new(Default);
 
-    private static readonly Field<(bool All, WrittenSelector? Some)> Emergency = new("emergency-sealing",
+    private static readonly Field<(bool IsOnForAll, WrittenSelector? Selected)> Emergency = new("emergency-sealing",
         Applies.WithApprovals,
-        new EitherShape<(bool All, WrittenSelector? Some)>("true, false or a selector of consensus nodes",
-            new MappedShape<bool, (bool All, WrittenSelector? Some)>(Scalars.Truth, (isOn, _) => (isOn, null)), null,
-            new MappedShape<WrittenSelector, (bool All, WrittenSelector? Some)>(
+        new EitherShape<(bool, WrittenSelector?)>("true, false or a selector of consensus nodes",
+            scalar: new MappedShape<bool, (bool, WrittenSelector?)>(Scalars.Truth, (isOn, _) => (isOn, null)),
+            list: null,
+            mapping: new MappedShape<WrittenSelector, (bool, WrittenSelector?)>(
                 SelectorFormat.Section, (selector, _) => (false, selector))),
         "The consensus nodes that seal old results without approvals when sealing lags by 100 blocks: all, none, or a "
-        + "selector such as { share: 10% }. In flow-go each operator sets this by a flag.", "false");
+        + "selector such as { share: 10% }. In flow-go each operator sets this by a flag.", usual: "false");
 
     private static readonly IReadOnlyList<Setting<PipelineSpec>> OfSealing =
     [
@@ -120,10 +121,12 @@ internal static class PipelineSwitches
 
     private static WrittenSwitches Build(SectionReader at)
     {
-        PipelineSpec spec = RoleSettings.Read(at, OfOthers.Read(at, OfSealing.Read(at, Default)));
+        PipelineSpec spec = OfSealing.Read(at, Default);
+        spec = OfOthers.Read(at, spec);
+        spec = RoleSettings.Read(at, spec);
         (bool isEmergency, WrittenSelector? selector) = at.Or(Emergency, (Default.Sealing.EmergencySealing, null));
+        if (selector is { Names: null, Role: null }) selector = selector with { Role = Role.Consensus };
         return new WrittenSwitches(
-            spec with { Sealing = spec.Sealing with { EmergencySealing = isEmergency } },
-            selector is { Names: null, Role: null } ? selector with { Role = Role.Consensus } : selector);
+            spec with { Sealing = spec.Sealing with { EmergencySealing = isEmergency } }, selector);
     }
 }

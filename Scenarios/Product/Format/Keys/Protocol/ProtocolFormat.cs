@@ -98,19 +98,23 @@ internal static class ProtocolFormat
     public static readonly Section<WrittenProtocol> Section = new("protocol",
         [.. Single, Members, Governance], Build);
 
+    /// <summary>Sets the <c>access-failover</c> rule for both DKG calls and root QC votes.</summary>
     public static ProtocolSpec WithFailover(ProtocolSpec spec, bool alternates) => spec with
     {
         Dkg = spec.Dkg with { Posting = spec.Dkg.Posting with { Alternates = alternates } },
         RootVotes = spec.RootVotes with { Voting = spec.RootVotes.Voting with { Alternates = alternates } },
     };
 
+    /// <summary>Sets the retries of private DKG messages, which carry the secret shares.</summary>
     private static ProtocolSpec WithShareBackoff(ProtocolSpec spec, Backoff shares) =>
         spec with { Dkg = spec.Dkg with { Shares = shares } };
 
     private static WrittenProtocol Build(SectionReader at)
     {
         ProtocolSpec spec = Settings.Read(Protocol, at);
-        if (OldPlanning.FailsOverInOrder && at.Node(Failover.Field) is null) spec = WithFailover(spec, false);
+        // The runs of an earlier release keep its default.
+        if (OldPlanning.FailsOverInOrder && at.Node(Failover.Field) is null)
+            spec = WithFailover(spec, alternates: false);
         if (spec.DkgAgreementPerMillion == 1_000_000)
             throw at.Error("the DKG needs more than this share, so it could never succeed; write less than 100%",
                 Agreement.Field);

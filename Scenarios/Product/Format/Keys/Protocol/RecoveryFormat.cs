@@ -13,11 +13,11 @@ internal static class RecoveryFormat
     private static readonly Field<Alarm> When = new("when", Applies.Always, Choices.Define("an alert",
         [("no-final-block", Alarm.NoFinalBlock), ("no-seal", Alarm.NoSeal), ("node-failure", Alarm.NodeFailure)]),
         "The alert that triggers the recovery: finalization stalls, sealing stalls, or a node exits with an error. "
-        + "After node-failure the steps apply only to that node.", true);
+        + "After node-failure the steps apply only to that node.", isRequired: true);
 
     internal static readonly Field<SimDuration> For = new("for", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(10), Month),
-        "How long the stall must last before the alert fires. ASSUMPTION.", "5m")
+        "How long the stall must last before the alert fires. ASSUMPTION.", usual: "5m")
     { Label = "Alert after" };
 
     internal static readonly Field<Quantiles> Diagnosis = new("diagnosis", Applies.Always,
@@ -26,10 +26,11 @@ internal static class RecoveryFormat
     {
         Default = "{ lognormal: { median: 30m, sigma: 0.8 } }",
         Label = "Diagnosis time",
-        Range = new("diagnosis", "the diagnosis time", 3, Order: 11),
+        Range = new("diagnosis", "the diagnosis time", Factor: 3, Order: 11),
     };
 
-    private static readonly Field<(string Act, Remedy? What, Role? Role)> Act = new("act",
+    /// <summary>A step's action, with the role that it acts on. <c>install</c> has neither a remedy nor a role.</summary>
+    private static readonly Field<(string Name, Remedy? Remedy, Role? Role)> Act = new("act",
         Applies.Always, Choices.Define(
         "an operator action",
         [
@@ -44,7 +45,7 @@ internal static class RecoveryFormat
         + "which their own result is not sealed. verify-again: verification nodes re-verify their chunks of unsealed "
         + "results, with no limit on chunk workers. clear-fork-evidence: consensus nodes restart without their "
         + "stored execution fork evidence. emergency-sealing: from then on, consensus nodes seal old results without "
-        + "approvals.", true);
+        + "approvals.", isRequired: true);
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes to act on. Default all nodes that the action applies to.");
@@ -60,7 +61,7 @@ internal static class RecoveryFormat
     private static readonly Field<IReadOnlyList<WrittenRecoveryStep>> Steps = new("steps", Applies.Always,
         new ListShape<WrittenRecoveryStep>("a list of steps", new Section<WrittenRecoveryStep>("a recovery step",
             [Act, OfKey, After, Image], Step), 1, 100),
-        "The operators' actions. Steps that are due at the same time on a node share one restart.", true);
+        "The operators' actions. Steps that are due at the same time on a node share one restart.", isRequired: true);
 
     public static readonly Section<WrittenRecovery> Section = new("an incident recovery",
         [When, For, Diagnosis, Steps], Build);
@@ -71,11 +72,12 @@ internal static class RecoveryFormat
         if (when == Alarm.NodeFailure && at.Has(For))
             throw at.Error("node-failure alerts immediately; remove 'for'", For);
         var defaults = new RecoveryPlan(when, []);
-        return new WrittenRecovery(at.At, defaults with
+        RecoveryPlan plan = defaults with
         {
             For = at.Or(For, defaults.For),
             Diagnosis = at.Or(Diagnosis, defaults.Diagnosis),
-        }, at.Get(Steps));
+        };
+        return new WrittenRecovery(at.At, plan, at.Get(Steps));
     }
 
     private static WrittenRecoveryStep Step(SectionReader at)

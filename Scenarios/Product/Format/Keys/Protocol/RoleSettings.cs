@@ -97,13 +97,13 @@ internal static class RoleSettings
             (spec, value) => spec with { Execution = spec.Execution with { RequestInterval = value } }),
     ];
 
-    /// <summary>A key without a flag of its own, since consensus nodes have a flag of the same name.</summary>
+    /// <summary>The collection nodes' <c>--hotstuff-min-timeout</c>. Its key has another name, since consensus nodes have the same flag.</summary>
     public static readonly Setting<PipelineSpec> ClusterTimeout = OfClusters("cluster-min-timeout", Applies.Always,
         Scalars.Duration(SimDuration.FromMilliseconds(100), ClusterSpec.FlowGo.Pacemaker.MaxTimeout),
         "The hotstuff-min-timeout of collection nodes.", spec => spec.Pacemaker.MinTimeout,
         (spec, value) => spec with { Pacemaker = spec.Pacemaker with { MinTimeout = value } });
 
-    /// <summary>The throttle's keys. flow-go has no flags for them, only the admin command set-config.</summary>
+    /// <summary>The keys of the throttle that shrinks collections when sealing lags. flow-go has no flags for them, only the admin command set-config.</summary>
     public static readonly IReadOnlyList<Setting<PipelineSpec>> Throttle =
     [
         OfThrottle("min-sealing-lag", 0, "Sealing lag in blocks up to which collections have their full size.",
@@ -137,24 +137,26 @@ internal static class RoleSettings
     public static readonly Field<SyncConfig> Sync = new("sync", Applies.Always, OfSync.Section("sync", SyncSettings),
         "Block synchronization on all nodes: flow-go's flags --sync-*.");
 
-    /// <summary>The settings that differ from their defaults, as flags.</summary>
+    /// <summary>The settings that differ from their defaults, as in <c>--chunk-alpha=5 --sync-tolerance=20</c>.</summary>
     public static string Changed(PipelineSpec? pipeline, Parameters parameters) => string.Join(' ',
-        Changed(Switches, pipeline ?? Default, Default, "")
-            .Concat(Changed(SyncSettings, parameters.Sync ?? SyncConfig.FlowGo, SyncConfig.FlowGo, "sync-")));
+        Changed(Switches, pipeline ?? Default, Default, prefix: "")
+            .Concat(Changed(SyncSettings, parameters.Sync ?? SyncConfig.FlowGo, SyncConfig.FlowGo, prefix: "sync-")));
 
-    /// <summary>Applies a <c>switches</c> section.</summary>
+    /// <summary>Applies a <c>switches</c> section, and rejects values that contradict each other.</summary>
     public static PipelineSpec Read(SectionReader at, PipelineSpec spec)
     {
-        spec = Throttle.Read(at, ClusterTimeout.Read(at, Switches.Read(at, spec)));
+        spec = Switches.Read(at, spec);
+        spec = ClusterTimeout.Read(at, spec);
+        spec = Throttle.Read(at, spec);
         if (spec.Clusters.Throttle.MinLag > spec.Clusters.Throttle.MaxLag)
             throw Exceeds($"{ThrottlePrefix}min-sealing-lag", $"{ThrottlePrefix}max-sealing-lag");
         if (spec.Clusters.Throttle.MinSize > spec.Clusters.MaxCollectionSize)
             throw Exceeds($"{ThrottlePrefix}min-collection-size", "builder-max-collection-size");
         if (spec.Sealing.RequiredApprovals > spec.Verification.PerChunk)
             throw Exceeds("required-construction-seal-approvals", "chunk-alpha");
-        return spec.Verification.RequestRetry > spec.Verification.LongestRequestRetry
-            ? throw Exceeds("backoff-min-interval", "backoff-max-interval")
-            : spec;
+        if (spec.Verification.RequestRetry > spec.Verification.LongestRequestRetry)
+            throw Exceeds("backoff-min-interval", "backoff-max-interval");
+        return spec;
 
         ScenarioException Exceeds(string key, string limit) => at.Error(
             $"{key} ({Named(key).TextIn(spec)}) must not exceed {limit} ({Named(limit).TextIn(spec)})",

@@ -5,7 +5,7 @@ using static FlowSim.Scenarios.RuleRegistry;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>rules</c> section: consensus rules that flow-go does not have.</summary>
+/// <summary>The <c>rules</c> section: consensus rules that flow-go does not have. They are built in, such as leader reputation, or a user's C# rule, chosen by the name under which it is registered.</summary>
 internal static class RulesFormat
 {
     private const long DefaultPenalty = 500;
@@ -14,10 +14,11 @@ internal static class RulesFormat
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 
     private static readonly ScalarShape<LeaderRule> LeaderName = RuleName<ILeaderRule, LeaderRule>(
-        "leader", nameof(RuleRegistry.Leaders), rule => new LeaderRule(rule, 0), rule => rule.Name,
-        (Reputation, new LeaderRule(null, DefaultPenalty)));
+        "leader", nameof(RuleRegistry.Leaders), toRule: rule => new LeaderRule(rule, Penalty: 0),
+        write: rule => rule.Name, builtIn: (Reputation, new LeaderRule(Own: null, DefaultPenalty)));
 
-    private static readonly Field<LeaderRule> Name = new("name", Applies.Always, LeaderName, "The rule.", Reputation);
+    private static readonly Field<LeaderRule> Name = new("name", Applies.Always, LeaderName, "The rule.",
+        usual: Reputation);
 
     private static readonly Field<long> PenaltyKey = new("penalty", Applies.Always, Scalars.Whole(0, 1_000_000),
         "For how many views 'reputation' skips a failed leader; 0 gives flow-go's leaders.",
@@ -29,21 +30,24 @@ internal static class RulesFormat
 
     private static readonly Field<bool> ForgiveKey = new("forgive-on-vote", Applies.Always, Scalars.Truth,
         "Whether signing a QC ends the penalty. If false, it does so only to keep two thirds of the weight eligible.",
-        "true");
+        usual: "true");
 
     private static readonly Setting<Parameters> Forgive = new Setting<Parameters, bool>(ForgiveKey,
         parameters => !RulesOf(parameters).PenaltyOutlastsVotes,
         (parameters, forgives) => WithRules(parameters, RulesOf(parameters) with { PenaltyOutlastsVotes = !forgives }));
 
-    private static readonly Setting<Parameters> Leaders = new Setting<Parameters, LeaderRule>(new("leaders",
-        Applies.Always,
+    private static readonly Field<LeaderRule> LeadersKey = new("leaders", Applies.Always,
         new EitherShape<LeaderRule>("a leader rule, or a mapping such as { name: reputation, penalty: 500 }",
-            LeaderName, null, new Section<LeaderRule>("a leader rule", [Name, PenaltyKey, ForgiveKey], LeaderRuleOf)),
+            scalar: LeaderName, list: null,
+            mapping: new Section<LeaderRule>("a leader rule", [Name, PenaltyKey, ForgiveKey], LeaderRuleOf)),
         "Leader selection: at random by weight, by 'reputation', which skips failed leaders, or by your own rule.",
-        FlowGo)
-    { OnWord = Reputation },
-        all => new LeaderRule(RulesOf(all).Leaders, RulesOf(all).LeaderPenalty, RulesOf(all).PenaltyOutlastsVotes),
-        (all, chosen) => WithRules(all, RulesOf(all) with
+        usual: FlowGo)
+    { OnWord = Reputation };
+
+    private static readonly Setting<Parameters> Leaders = new Setting<Parameters, LeaderRule>(LeadersKey,
+        get: parameters => new LeaderRule(
+            RulesOf(parameters).Leaders, RulesOf(parameters).LeaderPenalty, RulesOf(parameters).PenaltyOutlastsVotes),
+        set: (parameters, chosen) => WithRules(parameters, RulesOf(parameters) with
         {
             Leaders = chosen.Own,
             LeaderPenalty = chosen.Penalty,
@@ -84,13 +88,8 @@ internal static class RulesFormat
         "The protocol version from which the image's rules apply. Without it, they apply at once.");
 
     public static readonly Field<Func<Parameters, Parameters>> OfImage = new(Key.Key, Applies.Always,
-        new Section<Func<Parameters, Parameters>>(Key.Shape.Expected, [.. TopLevel.Fields(), From], at => before =>
-        {
-            Parameters after = TopLevel.Read(at, before);
-            return !at.Has(From) ? after
-                : WithRules(after,
-                    RulesOf(after) with { Activation = new RuleActivation((ulong)at.Get(From), RulesOf(before)) });
-        }),
+        new Section<Func<Parameters, Parameters>>(Key.Shape.Expected, [.. TopLevel.Fields(), From],
+            at => parameters => ApplyImageRules(at, parameters)),
         "Consensus rules that are not in flow-go, for the nodes of every role that run this image.");
 
     /// <summary>
@@ -121,6 +120,15 @@ internal static class RulesFormat
         where text != setting.TextIn(Parameters.Shipped)
         select $"{setting.Field.Key} {text}");
 
+    /// <summary>Applies an image's rules. With <see cref="From"/>, the previous rules hold until that version.</summary>
+    private static Parameters ApplyImageRules(SectionReader at, Parameters before)
+    {
+        Parameters after = TopLevel.Read(at, before);
+        if (!at.Has(From)) return after;
+        RuleActivation activation = new((ulong)at.Get(From), RulesOf(before));
+        return WithRules(after, RulesOf(after) with { Activation = activation });
+    }
+
     private static ConsensusRules RulesOf(Parameters parameters) => parameters.Rules ?? ConsensusRules.FlowGo;
 
     /// <summary>
@@ -142,7 +150,11 @@ internal static class RulesFormat
     {
         LeaderRule rule = at.Or(Name, LeaderName.Parse(Reputation));
         if (rule.Name is Reputation)
-            return new LeaderRule(null, (ulong)at.Or(PenaltyKey, DefaultPenalty), !at.Or(ForgiveKey, true));
+        {
+            return new LeaderRule(Own: null, (ulong)at.Or(PenaltyKey, DefaultPenalty),
+                OutlastsVotes: !at.Or(ForgiveKey, true));
+        }
+
         return Array.Find<Field>([PenaltyKey, ForgiveKey], at.Has) is { } key
             ? throw at.Error($"'{key.Key}' applies only to '{Reputation}', not to '{rule.Name}'; remove it", key)
             : rule;
@@ -153,10 +165,19 @@ internal static class RulesFormat
     {
         ScalarShape<SimDuration> time = Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(60));
         return new ScalarShape<SimDuration>($"true, false or a lead time such as {DefaultLead}",
-            text => !Scalars.Truth.Takes(Yaml.Word(text)) ? time.Parse(text)
-                : Scalars.Truth.Parse(text) ? time.Parse(DefaultLead) : SimDuration.Zero,
-            () => new() { ["anyOf"] = new JsonArray(Scalars.Truth.Schema(false), time.Schema(false)) },
-            "true, false or a duration, 1ms to 1m", lead => lead == SimDuration.Zero ? "false" : time.TextOf(lead));
+            ParseLead,
+            schema: () => new()
+            {
+                ["anyOf"] = new JsonArray(Scalars.Truth.Schema(isPartial: false), time.Schema(isPartial: false)),
+            },
+            allowed: "true, false or a duration, 1ms to 1m",
+            write: lead => lead == SimDuration.Zero ? "false" : time.TextOf(lead));
+
+        SimDuration ParseLead(string text)
+        {
+            if (!Scalars.Truth.Takes(Yaml.Word(text))) return time.Parse(text);
+            return Scalars.Truth.Parse(text) ? time.Parse(DefaultLead) : SimDuration.Zero;
+        }
     }
 
     private static ScalarShape<UserRule?> OwnName<TKind>(string kind, string method) =>
@@ -165,6 +186,7 @@ internal static class RulesFormat
     /// <summary>
     /// Parses a rule's name: flow-go's rule, a built-in one, or one that the host program registered.
     /// </summary>
+    /// <param name="toRule">Converts a registered rule, or null for flow-go's.</param>
     private static ScalarShape<T> RuleName<TKind, T>(string kind, string method, Func<UserRule?, T> toRule,
         Func<T, string> write, params (string Name, T Rule)[] builtIn)
     {
@@ -185,14 +207,16 @@ internal static class RulesFormat
             (string Name, T Rule)[] known =
                 [.. alwaysKnown, .. RuleRegistry.Select<TKind>().Select(rule => (rule.Name, toRule(rule)))];
             string[] names = [.. known.Select(entry => entry.Name)];
-            return Suggestions.Same(text, names) is { } name ? known[Array.IndexOf(names, name)].Rule
-                : StoredReading.IsActive ? toRule(Absent(text))
-                : throw new FormatException($"unknown {kind} rule '{text}'; this program has "
-                    + $"{string.Join(", ", names)}. For your own rule, run the program that registers it with "
-                    + $"rules.{method}<YourRule>(\"{text}\"); 'flowsim new rule' writes an example");
+            if (Suggestions.Same(text, names) is { } name) return known[Array.IndexOf(names, name)].Rule;
+            // Stored runs can be read without the program that registered their rule.
+            if (StoredReading.IsActive) return toRule(Absent(text));
+            throw new FormatException($"unknown {kind} rule '{text}'; this program has "
+                + $"{string.Join(", ", names)}. For your own rule, run the program that registers it with "
+                + $"rules.{method}<YourRule>(\"{text}\"); 'flowsim new rule' writes an example");
         }
     }
 
+    /// <summary>The value of <c>leaders</c>: a user's rule, reputation (a positive penalty), or else flow-go's rule.</summary>
     private readonly record struct LeaderRule(UserRule? Own, ulong Penalty, bool OutlastsVotes = false)
     {
         public string Name => Own?.Name ?? (Penalty > 0 ? Reputation : FlowGo);

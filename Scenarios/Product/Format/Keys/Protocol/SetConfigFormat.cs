@@ -4,6 +4,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>A parsed entry of <c>set-config</c> whose node selector is not yet resolved.</summary>
+/// <param name="Over">The time from the first node's change to the last one's.</param>
 /// <param name="Nodes">Null for all nodes.</param>
 /// <param name="Source">The entry as written.</param>
 internal sealed record WrittenLiveChange(
@@ -13,10 +14,12 @@ internal sealed record WrittenLiveChange(
     public string Name => FormattableString.Invariant($"live change in line {Source.At.Line}");
 
     /// <summary>The selector of the nodes that get a role's settings.</summary>
-    public WrittenSelector NodesOf(Role role) =>
-        (Nodes ?? new WrittenSelector(Source.At, Names: null, Role: null, Region: null, Operator: null, Count: null,
-            SharePerMillion: null)) with
-        { Role = role };
+    public WrittenSelector NodesOf(Role role)
+    {
+        WrittenSelector selector = Nodes ?? new WrittenSelector(Source.At, Names: null, Role: null, Region: null,
+            Operator: null, Count: null, SharePerMillion: null);
+        return selector with { Role = role };
+    }
 
     public SourcePosition PlaceOf(LiveSetting setting) =>
         ((YamlMapping)Source.Find("values")!).Find(LiveText.NameOf(setting))!.At;
@@ -39,7 +42,7 @@ internal static class SetConfigFormat
 
     private static readonly (Field Field, Func<SectionReader, LiveValue> Read)[] Settings =
     [
-        Setting(LiveSetting.CruiseEnabled, null, Scalars.Truth, isOn => isOn ? 1 : 0,
+        Setting(LiveSetting.CruiseEnabled, applies: null, Scalars.Truth, isOn => isOn ? 1 : 0,
             "Switches cruise control on or off. The controller keeps its error terms while it is off."),
         OfTime(LiveSetting.FallbackProposalDuration, Applies.WithoutCruiseControl,
             "The new proposal delay while cruise control is disabled."),
@@ -60,15 +63,17 @@ internal static class SetConfigFormat
     ];
 
     private static readonly Field<SimDuration> At = new("at", Applies.Always, Time,
-        "When the first node gets the values, in simulated time. A change at 0s applies before nodes start.", true)
+        "When the first node gets the values, in simulated time. A change at 0s applies before nodes start.",
+        isRequired: true)
     { Example = "3m", Synonyms = ["during", "time", "when", "from", "after"] };
 
     private static readonly Field<SimDuration> Over = new("over", Applies.Always, Time,
-        "The time from the first node to the last. Nodes take turns at equal intervals, in a random order.", "0s");
+        "The time from the first node to the last. Nodes take turns at equal intervals, in a random order.",
+        usual: "0s");
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes, among those of each setting's role. Entries with the same selector get the same nodes.",
-        "all nodes")
+        usual: "all nodes")
     { Synonyms = ["nodes", "on"] };
 
     private static readonly Field<LiveValue[]> NewValues = new("values", Applies.Always,
@@ -77,7 +82,7 @@ internal static class SetConfigFormat
             KeyAdvice = entry => AdviceOn(entry.Key.Text),
             Advice = _ => $"write each setting as a key, as in 'values: {ExampleValues}'",
         },
-        "The settings, by the names that flow-go's admin command takes.", true)
+        "The settings, by the names that flow-go's admin command takes.", isRequired: true)
     { Example = ExampleValues, Synonyms = ["data", "set", "parameters", "switches"] };
 
     private static readonly Section<WrittenLiveChange> Entry = new("a live change", [At, Over, OfKey, NewValues], Build)
@@ -91,7 +96,7 @@ internal static class SetConfigFormat
 
     public static readonly Field<IReadOnlyList<WrittenLiveChange>> Key = new(Name, Applies.Always, Entries,
         "Settings that operators change on running nodes, as with flow-go's admin command. An offline node misses a "
-        + "change, and a restart undoes it.", Field.None)
+        + "change, and a restart undoes it.", usual: Field.None)
     { Synonyms = ["events", "changes", "live-changes", "admin-commands"] };
 
     public static readonly Field<IReadOnlyList<WrittenLiveChange>> InVariant = new(Name, Applies.Always, Entries,
@@ -99,10 +104,11 @@ internal static class SetConfigFormat
 
     public static readonly Field<IReadOnlyList<WrittenLiveChange>> InSet = new(Name, Applies.Always,
         new EitherShape<IReadOnlyList<WrittenLiveChange>>("a list of live changes, or none",
-            new MappedShape<string, IReadOnlyList<WrittenLiveChange>>(
+            scalar: new MappedShape<string, IReadOnlyList<WrittenLiveChange>>(
                 Scalars.OneOf("a list of live changes", [Field.None]), (_, _) => []),
-            Entries,
-            new MappedShape<WrittenLiveChange, IReadOnlyList<WrittenLiveChange>>(Entry, (change, _) => [change])),
+            list: Entries,
+            mapping: new MappedShape<WrittenLiveChange, IReadOnlyList<WrittenLiveChange>>(
+                Entry, (change, _) => [change])),
         "Replaces the scenario's 'set-config'; none for a set without live changes.")
     { OnlyInSets = "it is a list; name a key such as set-config.of.share, or write one of 'sets' for each value" };
 
@@ -124,11 +130,11 @@ internal static class SetConfigFormat
             at.Get(NewValues), at.Only(Entry.Fields));
         foreach (LiveValue value in change.Values)
         {
-            if (change.Nodes?.Role is { } role && role != value.Role)
-                throw change.Nodes.At.Error($"only {NodesFormat.NameOf(value.Role)} nodes have "
-                    + $"'{LiveText.NameOf(value.Setting)}'; remove "
-                    + $"'{(change.Nodes.Cluster is null ? "role" : "cluster")}', or give that setting an entry of "
-                    + "its own");
+            if (change.Nodes?.Role is not { } role || role == value.Role) continue;
+            string keyThatSetsRole = change.Nodes.Cluster is null ? "role" : "cluster";
+            throw change.Nodes.At.Error($"only {NodesFormat.NameOf(value.Role)} nodes have "
+                + $"'{LiveText.NameOf(value.Setting)}'; remove '{keyThatSetsRole}', or give that setting an entry of "
+                + "its own");
         }
 
         return change;
@@ -148,8 +154,9 @@ internal static class SetConfigFormat
             return $"set-config calls it '{LiveText.NameOf(LiveSetting.RequiredApprovals)}'";
         string? meant = Array.Find(Keys,
             text => Suggestions.IsSame(text, name) || text.EndsWith($"-{name}", StringComparison.Ordinal));
-        if (InputList.All.All(input => !Suggestions.IsSame(input.Field.Key, name)))
-            meant ??= Suggestions.Closest(name, Keys);
+        // The name of another input is no typo, so do not suggest a similar setting for it.
+        bool isOtherInput = InputList.All.Any(input => Suggestions.IsSame(input.Field.Key, name));
+        if (!isOtherInput) meant ??= Suggestions.Closest(name, Keys);
         if (meant is not null) return $"did you mean '{meant}'?";
         return "other settings need a restart, so simulate a rollout of flags, as in 'upgrade-study: { strategies: "
             + $"[rolling], change: {{ flags: --hotstuff-min-timeout=2s }} }}'; allowed: {string.Join(", ", Keys)}";

@@ -28,9 +28,12 @@ internal sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFal
         return SavedState.Of(snapshot).At(saved.At) with { Snapshot = snapshot };
     }
 
-    /// <summary>The target duration of the remaining views, in whole seconds.</summary>
-    public long SecondsAt(EpochPlan epoch) => long.Max(1, (long)(((Int128)Views * epoch.TargetSeconds
-        + epoch.Views / 2) / epoch.Views));
+    /// <summary>The target duration of the remaining views, rounded to whole seconds and at least 1.</summary>
+    public long SecondsAt(EpochPlan epoch)
+    {
+        Int128 rounded = ((Int128)Views * epoch.TargetSeconds + epoch.Views / 2) / epoch.Views;
+        return long.Max(1, (long)rounded);
+    }
 
     /// <summary>The protocol state with which the run begins.</summary>
     /// <exception cref="ScenarioException">The run would start during the DKG.</exception>
@@ -48,17 +51,21 @@ internal sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFal
         }
 
         ulong viewsAfterStaking = epoch.Views - ulong.Min(epoch.Views, protocol.StakingViews);
-        ulong? stakingViewsLeft = StakingViews ?? (Views > viewsAfterStaking ? Views - viewsAfterStaking : null);
-        return stakingViewsLeft is > 0 and { } views
-            ? protocol with { FirstStakingViews = views }
-            : throw At.Error("the staking phase is over, and a run cannot begin during the DKG; " + Advice());
+        ulong stakingViewsLeft = StakingViews ?? Views - ulong.Min(Views, viewsAfterStaking);
+        if (stakingViewsLeft == 0)
+            throw At.Error("the staking phase is over, and a run cannot begin during the DKG; " + Advice());
+        return protocol with { FirstStakingViews = stakingViewsLeft };
     }
 
-    private string Advice() => Snapshot is { Epoch: var epoch }
-        ? "save a snapshot once the next epoch is committed, or begin just before the DKG with " + FormattableString
-            .Invariant($"'state: {{ view: {epoch.StakingEndView}, final-view: {epoch.Timing.FinalView.Value}, ")
-            + FormattableString.Invariant($"staking-ends: {epoch.StakingEndView} }}'")
-        : "write an earlier 'view', set 'staking-ends', or write 'phase: committed'";
+    private string Advice()
+    {
+        if (Snapshot is not { Epoch: var epoch })
+            return "write an earlier 'view', set 'staking-ends', or write 'phase: committed'";
+        (ulong stakingEnd, ulong finalView) = (epoch.StakingEndView, epoch.Timing.FinalView.Value);
+        return "save a snapshot once the next epoch is committed, or begin just before the DKG with "
+            + FormattableString.Invariant(
+                $"'state: {{ view: {stakingEnd}, final-view: {finalView}, staking-ends: {stakingEnd} }}'");
+    }
 }
 
 /// <summary>The <c>state</c> section: explicit values, or a protocol snapshot.</summary>
@@ -69,10 +76,10 @@ internal static class StateFormat
     private const string Committed = "committed";
 
     private static readonly Field<long> View = new("view", Applies.Always, Scalars.Whole(0, MaxView),
-        "The network's current view. It becomes view 0 of the run.", true);
+        "The network's current view. It becomes view 0 of the run.", isRequired: true);
 
     private static readonly Field<long> Final = new("final-view", Applies.Always, Scalars.Whole(1, MaxView),
-        "The final view of the current epoch, extensions included.", true);
+        "The final view of the current epoch, extensions included.", isRequired: true);
 
     private static readonly Field<string> Phase = new("phase", Applies.Always,
         Scalars.OneOf("a phase", ["staking", Committed, InFallback]),
@@ -96,11 +103,13 @@ internal static class StateFormat
 
     public static readonly YamlShape<WrittenState> Shape = new EitherShape<WrittenState>(
         "a mapping with a view and a final view, or the path of a protocol snapshot",
-        new MappedShape<string, WrittenState>(
-            Path, (_, node) => new WrittenState(Views: 0, StakingViews: null, IsFallback: false, EndsInSeconds: null,
-                node.At)
-            { File = (YamlScalar)node }),
-        null, new Section<WrittenState>("state", [View, Final, Phase, StakingEnds, EndsIn], Build));
+        scalar: new MappedShape<string, WrittenState>(Path, (_, node) => UnloadedState((YamlScalar)node)),
+        list: null,
+        mapping: new Section<WrittenState>("state", [View, Final, Phase, StakingEnds, EndsIn], Build));
+
+    /// <summary>A placeholder, until <see cref="WrittenState.Read"/> loads the snapshot.</summary>
+    private static WrittenState UnloadedState(YamlScalar file) =>
+        new(Views: 0, StakingViews: null, IsFallback: false, EndsInSeconds: null, file.At) { File = file };
 
     private static WrittenState Build(SectionReader at)
     {
@@ -115,9 +124,9 @@ internal static class StateFormat
         SimDuration end = at.Or(EndsIn, SimDuration.Zero);
         if (end.Nanoseconds % SimDuration.NanosecondsPerSecond != 0)
             throw at.Error("'ends-in' must be whole seconds", EndsIn);
-        return new WrittenState((ulong)(final - view + 1),
-            at.Has(StakingEnds) ? (ulong)(at.Get(StakingEnds) - view + 1) : null, isFallback,
-            at.Has(EndsIn) ? end.Nanoseconds / SimDuration.NanosecondsPerSecond : null, at.At)
+        ulong? stakingViews = at.Has(StakingEnds) ? (ulong)(at.Get(StakingEnds) - view + 1) : null;
+        long? endsInSeconds = at.Has(EndsIn) ? end.Nanoseconds / SimDuration.NanosecondsPerSecond : null;
+        return new WrittenState(Views: (ulong)(final - view + 1), stakingViews, isFallback, endsInSeconds, at.At)
         {
             IsCommitted = isCommitted,
         };
@@ -160,12 +169,15 @@ internal sealed record SavedState(ulong View, long Seconds, ulong Counter, ulong
     internal SnapshotEpoch? Next { get; init; }
 
     /// <summary>The initial state of a run that continues from this snapshot.</summary>
-    public WrittenState At(SourcePosition at) => new(Timing.FinalView.Value - View + 1,
-        IsFallback ? null : StakingEndView >= View ? StakingEndView - View + 1 : 0, IsFallback,
-        Timing.TargetEnd - Seconds, at)
+    public WrittenState At(SourcePosition at)
     {
-        IsCommitted = IsCommitted,
-    };
+        ulong stakingViewsLeft = StakingEndView >= View ? StakingEndView - View + 1 : 0;
+        return new(Views: Timing.FinalView.Value - View + 1, StakingViews: IsFallback ? null : stakingViewsLeft,
+            IsFallback, EndsInSeconds: Timing.TargetEnd - Seconds, at)
+        {
+            IsCommitted = IsCommitted,
+        };
+    }
 
     internal static SavedState Of(ProtocolSnapshot snapshot) => new(snapshot.View, snapshot.Seconds,
         snapshot.Epoch.Counter, snapshot.Epoch.StakingEndView, (ulong)snapshot.Extensions.Count, snapshot.Timing,

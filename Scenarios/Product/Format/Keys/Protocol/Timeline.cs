@@ -50,6 +50,7 @@ internal sealed record Timeline(
 
         SimDuration time = length.Time!.Value;
         long wholeSeconds = ((time + extension).Nanoseconds - 1) / SimDuration.NanosecondsPerSecond + 1;
+        // Enough epochs for MinSpeedUp times the planned view rate, and for the shortest possible views.
         long epochCount = MinSpeedUp * ((wholeSeconds - 1) / plan.TargetSeconds + 1);
         SimDuration fastest = SimDuration.Max(ShortestView, ShortestViewOf(cruise));
         long epochsAtFastest = (time + extension).Nanoseconds / fastest.Nanoseconds / (long)views + 1;
@@ -89,9 +90,10 @@ internal sealed record Timeline(
         List<EpochTiming> epochs = [];
         for (ulong i = 0; i <= (ulong)epochCount; i++)
         {
+            long targetSeconds = i == 0 ? firstEpochSeconds : plan.TargetSeconds;
+            ulong targetEndSeconds = unchecked((ulong)(firstEnd + (long)i * plan.TargetSeconds));
             epochs.Add(new EpochTiming(new View(plan.FirstViewOf(i)), new View(plan.FirstViewOf(i + 1) - 1),
-                (ulong)(i == 0 ? firstEpochSeconds : plan.TargetSeconds),
-                unchecked((ulong)(firstEnd + (long)i * plan.TargetSeconds))));
+                (ulong)targetSeconds, targetEndSeconds));
         }
 
         return new Timeline(epochs, stop, finished, planned);

@@ -7,24 +7,26 @@ namespace FlowSim.Scenarios.Format;
 /// its share inserted, so the same checks apply. A share of 0 % omits the entry.</remarks>
 internal static class AxisFormat
 {
-    private static readonly Field<string> Name = new("name", Applies.Always, Scalars.Name, "The axis label.", true);
+    private static readonly Field<string> Name = new("name", Applies.Always, Scalars.Name, "The axis label.",
+        isRequired: true);
 
     private static readonly Field<IReadOnlyList<YamlScalar>> Sets = new("sets", Applies.Always,
         new ListShape<YamlScalar>("a list of at least one set",
             Scalars.Placed(Scalars.SetName), 1, 100),
         "The levels of this factor: parameter sets of the scenario.");
 
-    private static readonly Field<(WrittenFault Text, YamlMapping Node)> Fault = new("fault", Applies.Always,
+    private static readonly Field<(WrittenFault Parsed, YamlMapping Node)> Fault = new("fault", Applies.Always,
         new MappedShape<WrittenFault, (WrittenFault, YamlMapping)>(
             FaultFormat.Shape, (fault, node) => (fault, (YamlMapping)node)),
         "A crash, pause, slow-node or clock-skew fault whose share of nodes is varied.");
 
-    private static readonly Field<(WrittenByzantine Text, YamlMapping Node)> Liar = new("liar", Applies.Always,
+    private static readonly Field<(WrittenByzantine Parsed, YamlMapping Node)> Liar = new("liar", Applies.Always,
         new MappedShape<WrittenByzantine, (WrittenByzantine, YamlMapping)>(
             ByzantineFormat.Shape, (byzantine, node) => (byzantine, (YamlMapping)node)),
         "A Byzantine behaviour whose share of nodes is varied.");
 
-    private static readonly Field<IReadOnlyList<(long Share, YamlScalar At)>> Share = new("share", Applies.Always,
+    private static readonly Field<IReadOnlyList<(long PerMillion, YamlScalar Node)>> Share = new("share",
+        Applies.Always,
         new ListShape<(long, YamlScalar)>("a list of at least one share",
             new MappedShape<long, (long, YamlScalar)>(Scalars.Percent, (share, node) => (share, (YamlScalar)node)),
             1, 100),
@@ -37,7 +39,7 @@ internal static class AxisFormat
         "The levels of this factor: values of its 'input'.");
 
     public static readonly Section<WrittenAxis> Section = new("a factor",
-        [Name, Sets, Fault, Liar, Share, Input, Levels], Build, Sets, Fault, Liar, Input);
+        [Name, Sets, Fault, Liar, Share, Input, Levels], Build, exactlyOne: [Sets, Fault, Liar, Input]);
 
     private static WrittenAxis OfInput(SectionReader at, string name)
     {
@@ -48,7 +50,7 @@ internal static class AxisFormat
             .Select(value => new WrittenLevel(value.Text, $"{name}={value.Text}", Set: null, Fault: null,
                 Liar: null)
             { Value = value });
-        return new WrittenAxis(name, false, [.. levels]) { Input = at.Get(Input) };
+        return new WrittenAxis(name, IsSets: false, [.. levels]) { Input = at.Get(Input) };
     }
 
     private static WrittenAxis Build(SectionReader at)
@@ -59,7 +61,7 @@ internal static class AxisFormat
         if (at.Has(Sets))
         {
             if (at.Has(Share)) throw at.Error("'share' does not apply to 'sets'; remove it", Share);
-            return new WrittenAxis(name, true, SetsOf(at.Get(Sets)));
+            return new WrittenAxis(name, IsSets: true, SetsOf(at.Get(Sets)));
         }
 
         if (!at.Has(Share)) throw at.Error("this lacks the key 'share', which lists the levels", Fault, Liar);
@@ -71,12 +73,12 @@ internal static class AxisFormat
                 $"{scalar.Text} is not above the previous share; list shares in ascending order");
             previousShare = share;
             string percent = FormattableString.Invariant($"{share / 10_000m:0.####}");
-            levels.Add(new WrittenLevel($"{percent} %", $"{name}-{percent}", null,
-                at.Has(Fault) ? WithShare(at.Get(Fault), share, scalar) : null,
-                at.Has(Liar) ? WithShare(at.Get(Liar), share, scalar) : null));
+            WrittenFault? fault = at.Has(Fault) ? WithShare(at.Get(Fault), share, scalar) : null;
+            WrittenByzantine? liar = at.Has(Liar) ? WithShare(at.Get(Liar), share, scalar) : null;
+            levels.Add(new WrittenLevel($"{percent} %", $"{name}-{percent}", Set: null, fault, liar));
         }
 
-        return new WrittenAxis($"{name} (share of the nodes)", false, levels) { Name = name };
+        return new WrittenAxis($"{name} (share of the nodes)", IsSets: false, levels) { Name = name };
     }
 
     private static List<WrittenLevel> SetsOf(IReadOnlyList<YamlScalar> sets)
@@ -92,20 +94,20 @@ internal static class AxisFormat
         return levels;
     }
 
-    private static WrittenFault? WithShare((WrittenFault Text, YamlMapping Node) fault, long share, YamlScalar scalar)
+    private static WrittenFault? WithShare((WrittenFault Parsed, YamlMapping Node) fault, long share, YamlScalar scalar)
     {
-        if (fault.Text is not WrittenFault.AtNodes { Who: var selector, WhoKey: var key })
-            throw fault.Text.At.Error($"'{fault.Text.Kind}' has no share to vary; "
+        if (fault.Parsed is not WrittenFault.AtNodes { Who: var selector, WhoKey: var key })
+            throw fault.Parsed.At.Error($"'{fault.Parsed.Kind}' has no share to vary; "
                 + $"allowed: {string.Join(", ", FaultFormat.AtNodes.Select(kind => kind.Field.Key))}");
         RejectFixed(selector);
         return share == 0 ? null : FaultFormat.Shape.Read(WithShareKey(fault.Node, key, scalar));
     }
 
-    private static WrittenByzantine? WithShare((WrittenByzantine Text, YamlMapping Node) liar,
+    private static WrittenByzantine? WithShare((WrittenByzantine Parsed, YamlMapping Node) liar,
         long share, YamlScalar scalar)
     {
-        RejectFixed(liar.Text.Who);
-        return share == 0 ? null : ByzantineFormat.Shape.Read(WithShareKey(liar.Node, liar.Text.Kind, scalar));
+        RejectFixed(liar.Parsed.Who);
+        return share == 0 ? null : ByzantineFormat.Shape.Read(WithShareKey(liar.Node, liar.Parsed.Kind, scalar));
     }
 
     private static void RejectFixed(WrittenSelector selector)
@@ -124,6 +126,6 @@ internal static class AxisFormat
     private static YamlMapping WithShareKey(YamlMapping selector, YamlScalar share) => selector with
     {
         At = share.At,
-        Entries = [.. selector.Entries, new YamlEntry(new YamlScalar(share.At, "share", false), share)],
+        Entries = [.. selector.Entries, new YamlEntry(new YamlScalar(share.At, "share", IsQuoted: false), share)],
     };
 }

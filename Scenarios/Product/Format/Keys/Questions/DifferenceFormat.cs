@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The key <c>difference</c> of behaviours and bugs.</summary>
+/// <summary>The key <c>difference</c> of behaviours and bugs: which part of an affected chunk's result differs.</summary>
 internal static class DifferenceFormat
 {
     /// <summary>The values of <c>difference</c>; the first is the default.</summary>
@@ -13,20 +13,21 @@ internal static class DifferenceFormat
         Choices.Define("a kind of difference", Kinds),
         "How an affected chunk differs. state: another end state. events: other events and the same end state, which "
         + "is no execution fork. register: another end state, and a verifier with other rules touches a register that "
-        + "the chunk data lacks, so it approves.", "state")
+        + "the chunk data lacks, so it approves.", usual: "state")
     {
         AppliesToOrderings = true,
         Synonyms = ["differs", "differs-in", "divergence"],
     };
 
-    /// <summary>Reads a bug's <c>difference</c>.</summary>
-    /// <param name="at">The bug's keys.</param>
-    /// <param name="crashes">Whether the bug's effect is a crash.</param>
-    internal static Difference OfBug(SectionReader at, bool crashes) => crashes
-        && at.Or(Key, default) != Difference.State
-        ? throw at.Error("a crash produces no result that could differ; remove 'difference', or choose another "
-            + "'effect'", Key)
-        : at.Or(Key, default);
+    /// <summary>Reads a bug's <c>difference</c>, which must be the default if the bug's effect is a crash.</summary>
+    internal static Difference OfBug(SectionReader at, bool crashes)
+    {
+        Difference difference = at.Or(Key, Difference.State);
+        if (crashes && difference != Difference.State)
+            throw at.Error("a crash produces no result that could differ; remove 'difference', or choose another "
+                + "'effect'", Key);
+        return difference;
+    }
 
     /// <summary>The YAML entry for a kind of difference; its value is null for the default.</summary>
     internal static (string, object?) Entry(Difference difference) =>

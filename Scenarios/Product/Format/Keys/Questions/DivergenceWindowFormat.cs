@@ -4,20 +4,18 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>
-/// The scenario key <c>divergence-window</c>: the period, and optionally the blocks, in which divergence counts.
-/// </summary>
+/// <summary>The scenario key <c>divergence-window</c>: the period, and optionally the blocks, in which divergence counts. A case is a restart or restore of a node, which is then observed for a follow-up time. Only the expansion of an upgrade study writes <c>overtime</c>, <c>bug-memory</c> and <c>pause</c>.</summary>
 internal static class DivergenceWindowFormat
 {
     private static readonly string FollowUp = GoDuration.Format(DivergenceWindow.FollowUp);
 
     private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
-        "The period in which counted cases begin.", true);
+        "The period in which counted cases begin.", isRequired: true);
 
     private static readonly Field<long> LastHeight = new("last-height", Applies.Always,
         Scalars.Whole(1, 1_000_000_000_000),
         "The last block whose result counts, whenever it is executed. A run of a fixed time lasts until "
-            + $"{FollowUp} after the last progress on these blocks.", true);
+            + $"{FollowUp} after the last progress on these blocks.", isRequired: true);
 
     private static readonly Field<DivergenceWindow> Overtime = new("overtime", Applies.Always,
         new Section<DivergenceWindow>("the overtime of a window", [During, LastHeight], OfBlocks),
@@ -26,18 +24,19 @@ internal static class DivergenceWindowFormat
 
     private static readonly Field<long> BugMemory = new("bug-memory", Applies.Always,
         Scalars.Whole(0, 1_000_000_000_000), "Written by 'flowsim plan --expand'. This many of the last blocks count "
-            + "only as far as the 'memory' of a set's own bug reaches.", "0");
+            + "only as far as the 'memory' of a set's own bug reaches.", usual: "0");
 
     private static readonly Field<SimDuration> Pause = new("pause", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
         "Written by 'flowsim plan --expand'. This much of the period only waits for a spork's root, so reports leave "
-            + "it out of the time observed.", "0s");
+            + "it out of the time observed.", usual: "0s");
 
     public static readonly Field<DivergenceWindow> Key = new("divergence-window", Applies.Always,
         new EitherShape<DivergenceWindow>(WindowFormat.Shape.Expected,
-            new MappedShape<Window, DivergenceWindow>(WindowFormat.Shape, OfTimes), null,
-            new Section<DivergenceWindow>("a window of blocks", [During, LastHeight, Overtime, BugMemory, Pause],
-                Build)),
+            scalar: new MappedShape<Window, DivergenceWindow>(WindowFormat.Shape, OfTimes),
+            list: null,
+            mapping: new Section<DivergenceWindow>(
+                "a window of blocks", [During, LastHeight, Overtime, BugMemory, Pause], Build)),
         $"The period in which divergence is counted, such as 0s..10m. Restarts and restores in its last {FollowUp} "
             + "are not counted, unless it has a 'last-height', which an 'upgrade-study' derives. Default: around the "
             + "planned steps of the upgrade, whatever the duration.");
@@ -73,10 +72,12 @@ internal static class DivergenceWindowFormat
     private static DivergenceWindow OfBlocks(SectionReader at) =>
         RequireEnd(at.Get(During), at.Node(During)!) with { LastHeight = (ulong)at.Get(LastHeight) };
 
-    private static DivergenceWindow OfTimes(Window window, YamlNode written) =>
-        window.Until == SimTime.Never || window.Until - window.From > DivergenceWindow.FollowUp
-            ? RequireEnd(window, written)
-            : throw written.At.Error($"the window must be longer than {FollowUp}, the follow-up time of its last case");
+    private static DivergenceWindow OfTimes(Window window, YamlNode written)
+    {
+        if (window.Until != SimTime.Never && window.Until - window.From <= DivergenceWindow.FollowUp)
+            throw written.At.Error($"the window must be longer than {FollowUp}, the follow-up time of its last case");
+        return RequireEnd(window, written);
+    }
 
     private static DivergenceWindow RequireEnd(Window window, YamlNode written) => window.Until == SimTime.Never
         ? throw written.At.Error("the window needs an end, or rates would depend on the duration; write the end "

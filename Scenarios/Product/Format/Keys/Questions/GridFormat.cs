@@ -17,14 +17,9 @@ internal sealed record WrittenGrid(
     SourcePosition At, Chain.Role? Role, IReadOnlyList<GridLayer> Strategies, IReadOnlyList<GridLayer> Cases,
     IReadOnlyList<double> Sensitivities, IReadOnlyList<WrittenCriterion> Scoreboard)
 {
-    public IEnumerable<WrittenFault> Faults()
-    {
-        foreach (GridLayer layer in Cases)
-        {
-            foreach (WrittenFault fault in layer.Faults) yield return fault;
-        }
-    }
+    public IEnumerable<WrittenFault> Faults() => Cases.SelectMany(layer => layer.Faults);
 
+    /// <summary>Rejects scenario keys that conflict with a grid, and criteria that name an unknown case.</summary>
     public void Check(WrittenScenario scenario)
     {
         if (scenario.Map is not null) throw At.Error("a scenario cannot have both 'map' and 'grid'; remove one");
@@ -74,10 +69,10 @@ internal static class GridFormat
     internal const int MaxStrategies = 100;
 
     private static readonly Field<YamlScalar> Name = new("name", Applies.Always,
-        Scalars.Placed(Scalars.Name), "A name that is unique in this list.", true);
+        Scalars.Placed(Scalars.Name), "A name that is unique in this list.", isRequired: true);
 
     private static readonly Field<YamlScalar> Column = new(Name.Key, Applies.Always,
-        Scalars.Placed(Scalars.ColumnName), Name.Description, true);
+        Scalars.Placed(Scalars.ColumnName), Name.Description, isRequired: true);
 
     private static readonly Field<YamlNode> Upgrade = new("upgrade", Applies.Always,
         new UnreadShape(UpgradeFormat.Section), "Overrides the scenario's 'upgrade'; lists are replaced, not merged.");
@@ -92,33 +87,28 @@ internal static class GridFormat
 
     private static readonly Field<RejoinClass> Class = new("class", Applies.Always,
         Choices.Define("a class of node starts", Classes(),
-        [.. Classes().Select(entry => FirstNames.ClassThen(entry.Item2))]),
+            // Also accept the names that earlier releases gave the classes.
+            [.. Classes().Select(entry => FirstNames.ClassThen(entry.Class))]),
         "Count only node starts of this class. Default all restarts and new nodes.");
 
     private static readonly Field<double> BugChance = new("bug-chance", Applies.Always, Scalars.Real(0, 1),
         "Overrides the 'chance' of every bug in the images; 0 disables them. Default the values in the images.");
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
-        "Count only starts of these nodes, for example to leave out planned restarts.", "all nodes");
+        "Count only starts of these nodes, for example to leave out planned restarts.", usual: "all nodes");
 
     private static readonly Field<Chain.Role> Role = new("role", Applies.Always,
-        Choices.Define("a role", NodesFormat.Roles), "Count only starts of nodes with this role.", "all roles");
+        Choices.Define("a role", NodesFormat.Roles), "Count only starts of nodes with this role.", usual: "all roles");
 
     private static readonly Field<IReadOnlyList<GridLayer>> Strategies = new("strategies", Applies.Always,
-        new ListShape<GridLayer>("a list of at least one strategy", new Section<GridLayer>("a grid strategy",
-            [Column, Upgrade, Protocol], at => new GridLayer(at.Get(Column), Class: null, Nodes: null,
-                at.Layer(Upgrade),
-                at.Layer(Protocol), Faults: [])), 1, MaxStrategies), "The columns: the upgrade strategies to compare.",
-                true);
+        new ListShape<GridLayer>("a list of at least one strategy",
+            new Section<GridLayer>("a grid strategy", [Column, Upgrade, Protocol], ReadStrategy), 1, MaxStrategies),
+        "The columns: the upgrade strategies to compare.", isRequired: true);
 
     private static readonly Field<IReadOnlyList<GridLayer>> Cases = new("cases", Applies.Always,
-        new ListShape<GridLayer>("a list of at least one case", new Section<GridLayer>("a grid case",
-            [Name, Class, OfKey, Upgrade, Protocol, Faults, BugChance], at => new GridLayer(at.Get(Name),
-                at.Has(Class) ? at.Get(Class) : null, FixedSelector(at), at.Layer(Upgrade), at.Layer(Protocol),
-                at.Or(Faults, []))
-            {
-                BugChance = at.Has(BugChance) ? at.Get(BugChance) : null,
-            }), 1, 100),
+        new ListShape<GridLayer>("a list of at least one case",
+            new Section<GridLayer>("a grid case", [Name, Class, OfKey, Upgrade, Protocol, Faults, BugChance], ReadCase),
+            1, 100),
         "The rows: the situations to test. Losses are compared with those of the first case. Default one case, 'all', "
         + "that adds nothing and counts all restarts and new nodes.");
 
@@ -131,10 +121,10 @@ internal static class GridFormat
     };
 
     private static readonly Field<YamlScalar> Criterion = new("name", Applies.Always,
-        Scalars.Placed(Scalars.Text), "The name of the criterion.", true);
+        Scalars.Placed(Scalars.Text), "The name of the criterion.", isRequired: true);
 
     private static readonly Field<YamlScalar> Case = new("case", Applies.Always,
-        Scalars.Placed(Scalars.Name), "The case that the condition applies to.", true);
+        Scalars.Placed(Scalars.Name), "The case that the condition applies to.", isRequired: true);
 
     private static readonly Section<WrittenCondition> Condition = new("a condition",
         [Case, .. LimitFormat.Fields], at => new WrittenCondition(at.Get(Case), LimitFormat.Read(at)));
@@ -142,7 +132,7 @@ internal static class GridFormat
     private static readonly Field<IReadOnlyList<WrittenCondition>> All = new("all", Applies.Always,
         new ListShape<WrittenCondition>("a list of at least one condition", Condition, 1, 100),
         "The criterion is met if all these conditions hold in every run at the first sensitivity. They cover all "
-        + "nodes, whatever the case and the grid count.", true);
+        + "nodes, whatever the case and the grid count.", isRequired: true);
 
     private static readonly Field<IReadOnlyList<WrittenCriterion>> Scoreboard = new("scoreboard", Applies.Always,
         new ListShape<WrittenCriterion>("a list of criteria", new Section<WrittenCriterion>("a criterion",
@@ -152,12 +142,22 @@ internal static class GridFormat
     public static readonly Section<WrittenGrid> Section = new("a grid",
         [Role, Strategies, Cases, Sensitivities, Scoreboard], Build);
 
+    private static GridLayer ReadStrategy(SectionReader at) =>
+        new(at.Get(Column), Class: null, Nodes: null, at.Layer(Upgrade), at.Layer(Protocol), Faults: []);
+
+    private static GridLayer ReadCase(SectionReader at) =>
+        new(at.Get(Name), at.Has(Class) ? at.Get(Class) : null, FixedSelector(at), at.Layer(Upgrade),
+            at.Layer(Protocol), at.Or(Faults, []))
+        {
+            BugChance = at.Has(BugChance) ? at.Get(BugChance) : null,
+        };
+
     private static WrittenGrid Build(SectionReader at)
     {
+        GridLayer defaultCase = new(new YamlScalar(at.At, "all", IsQuoted: false), Class: null, Nodes: null,
+            Upgrade: null, Protocol: null, Faults: []);
         WrittenGrid grid = new(at.At, at.Has(Role) ? at.Get(Role) : null, at.Get(Strategies),
-            at.Or(Cases, [new GridLayer(new YamlScalar(at.At, "all", false), Class: null, Nodes: null, Upgrade: null,
-                Protocol: null, Faults: [])]),
-            at.Or(Sensitivities, []), at.Or(Scoreboard, []));
+            at.Or(Cases, [defaultCase]), at.Or(Sensitivities, []), at.Or(Scoreboard, []));
         RejectSameNames("strategies", grid.Strategies.Select(strategy => strategy.Name));
         RejectSameNames("cases", grid.Cases.Select(layer => layer.Name));
         RejectSameNames("criteria", grid.Scoreboard.Select(criterion => criterion.Name));
@@ -174,10 +174,14 @@ internal static class GridFormat
     /// Reads the selector for the nodes whose starts a grid row counts. It must not be random, because a grid cell
     /// aggregates over seeds.
     /// </summary>
-    private static WrittenSelector? FixedSelector(SectionReader at) => !at.Has(OfKey) ? null
-        : at.Get(OfKey) is { IsDrawn: false } selector ? selector
-        : throw at.Error("'count', 'share' and 'cluster' would select different nodes for each seed; name the nodes, "
-            + "as in { nodes: [execution-003] }", OfKey);
+    private static WrittenSelector? FixedSelector(SectionReader at)
+    {
+        WrittenSelector? selector = at.Or(OfKey, null!);
+        if (selector is { IsDrawn: true })
+            throw at.Error("'count', 'share' and 'cluster' would select different nodes for each seed; name the nodes, "
+                + "as in { nodes: [execution-003] }", OfKey);
+        return selector;
+    }
 
     private static void RejectSameNames(string what, IEnumerable<YamlScalar> names)
     {
@@ -188,7 +192,7 @@ internal static class GridFormat
         }
     }
 
-    private static (string, RejoinClass)[] Classes() =>
+    private static (string Name, RejoinClass Class)[] Classes() =>
         // The first class is the initial start, which a grid does not count.
         Array.ConvertAll(Enum.GetValues<RejoinClass>()[1..], rejoin => (ClassMetrics.NameOf(rejoin), rejoin));
 }

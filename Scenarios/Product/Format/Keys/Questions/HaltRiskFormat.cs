@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The key <c>halt-risk</c> of an upgrade or a study.</summary>
+/// <summary>The key <c>halt-risk</c> of an upgrade or a study: how the risk of a sealing halt is estimated. It parses to true for <c>by-critical-chunks</c>.</summary>
 internal static class HaltRiskFormat
 {
     public const string Word = "by-critical-chunks";
@@ -11,12 +11,15 @@ internal static class HaltRiskFormat
         Choices.Define("a way to find the halt risk", [("by-direct-runs", false), (Word, true)]),
         "by-direct-runs: count the runs that halt. by-critical-chunks: under hcu, also count the chunks that would "
             + "halt sealing if they changed, and estimate the risk and the downtime at every share of changed chunks.",
-        "by-direct-runs")
+        usual: "by-direct-runs")
     { SharedBecause = "it decides how all sets are compared" };
 
-    public static bool OfStudy(SectionReader study) => study.Or(Key, false)
-        && study.Or(RareCauseFormat.Key, null!) is not null
-        ? throw study.Error("'halt-risk' needs a random sample of seeds, and 'rare-cause' screens them; remove one of "
-            + "the two", Key)
-        : study.Or(Key, false);
+    public static bool OfStudy(SectionReader study)
+    {
+        bool byCriticalChunks = study.Or(Key, false);
+        if (byCriticalChunks && study.Or(RareCauseFormat.Key, null!) is not null)
+            throw study.Error("'halt-risk' needs a random sample of seeds, and 'rare-cause' screens them; remove one "
+                + "of the two", Key);
+        return byCriticalChunks;
+    }
 }

@@ -11,22 +11,22 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="In">The conditions under which it applies; empty for all.</param>
 internal sealed record WrittenLimit(Limit Limit, SourcePosition At, YamlScalar? Than, IReadOnlyList<YamlScalar> In)
 {
-    /// <inheritdoc cref="SetLimit.Set"/>
+    /// <summary>The only set that the limit applies to; null for all.</summary>
     internal YamlScalar? Set { get; init; }
 
-    /// <inheritdoc cref="SetLimit.Pairs"/>
+    /// <summary>If the limit names a line of a sweep: the sets that it judges, each with its reference set.</summary>
     internal IReadOnlyDictionary<string, string?>? Pairs { get; init; }
 
-    /// <inheritdoc cref="SetLimit.IsRelative"/>
+    /// <summary>Whether the difference from <see cref="Than"/> is a share of that set's value.</summary>
     internal bool IsRelative { get; init; }
 
-    /// <summary>The entry's keys; null if a caller made it.</summary>
+    /// <summary>The entry's YAML; null if the limit was created in code.</summary>
     internal YamlMapping? Source { get; init; }
 
     /// <summary>Its <c>min</c>, <c>max</c> and <c>within</c> as they are written.</summary>
     internal IReadOnlyList<BoundEnd> Ends { get; init; } = [];
 
-    /// <inheritdoc cref="SetLimit.Warnings"/>
+    /// <summary>Why the bound is ambiguous; empty if it is not.</summary>
     internal IReadOnlyList<BoundWarning> Warnings { get; init; } = [];
 
     /// <summary>Whether <c>in</c> is written, even as <c>all</c>.</summary>
@@ -71,14 +71,13 @@ internal sealed record WrittenLimit(Limit Limit, SourcePosition At, YamlScalar? 
     {
         foreach (YamlScalar name in named)
         {
-            if (!known.Contains(name.Text))
-            {
-                throw name.At.Error($"there is no {noun} '{name.Text}'; "
-                    + (known.Contains(VariantComparison.BaseCase)
-                        && name.Text.StartsWith("base", StringComparison.OrdinalIgnoreCase)
-                        ? $"write '{VariantComparison.BaseCase}' for the base case"
-                        : Suggestions.Allowed(name.Text, known)));
-            }
+            if (known.Contains(name.Text)) continue;
+            bool meansBaseCase = known.Contains(VariantComparison.BaseCase)
+                && name.Text.StartsWith("base", StringComparison.OrdinalIgnoreCase);
+            string advice = meansBaseCase
+                ? $"write '{VariantComparison.BaseCase}' for the base case"
+                : Suggestions.Allowed(name.Text, known);
+            throw name.At.Error($"there is no {noun} '{name.Text}'; {advice}");
         }
     }
 }
@@ -87,7 +86,7 @@ internal sealed record WrittenLimit(Limit Limit, SourcePosition At, YamlScalar? 
 internal static class LimitFormat
 {
     private static readonly Field<string> MetricName = new("metric", Applies.Always, AmountFormat.Metric,
-        "The metric to test.", true);
+        "The metric to test.", isRequired: true);
 
     private static readonly Field<Amount> Within = new("within", Applies.Always, AmountFormat.WithShare,
         "Met if the absolute value is at most this: 1s, 5% for a share, or a number in the metric's unit.");
@@ -135,7 +134,6 @@ internal static class LimitFormat
     public static Limit Read(SectionReader at) => RangeOf(at, MetricCatalogue.Named(at.Get(MetricName)), "an outcome");
 
     /// <summary>Reads an entry of <c>limits</c> or <c>expect</c>.</summary>
-    /// <param name="what">Its name in messages.</param>
     internal static WrittenLimit Bound(SectionReader at, string what)
     {
         MetricDefinition metric = MetricCatalogue.Named(at.Get(MetricName));
@@ -143,9 +141,11 @@ internal static class LimitFormat
         foreach (Field end in Ends.Where(at.Has)) end.Shape.Check(at.Node(end)!);
         BoundEnd[] ends = [.. Ends.Where(at.Has).Select(end => BoundEnd.Of(end.Key, (YamlScalar)at.Node(end)!))];
         bool isRelative = BoundEnd.AreRelative(ends, metric, at.Has(Than));
-        SectionReader amounts =
-            new(ends.Aggregate(source, (keys, end) => keys.With(end.Key, end.IsOpen ? null : end.Amount)));
-        Limit range = RangeOf(amounts, isRelative ? metric with { Unit = "share" } : metric, what);
+        // The range is read from the plain amounts: without "relative" or "pp", and without a side that is "none".
+        YamlMapping amounts = source;
+        foreach (BoundEnd end in ends) amounts = amounts.With(end.Key, end.IsOpen ? null : end.Amount);
+        MetricDefinition inUnitOfBound = isRelative ? metric with { Unit = "share" } : metric;
+        Limit range = RangeOf(new SectionReader(amounts), inUnitOfBound, what);
         return new WrittenLimit(range with { Metric = metric }, at.At, at.Or(Than, null!), at.Or(In, []))
         {
             Set = at.Has(Set) ? Scalars.Placed(Scalars.SetName).Read(at.Node(Set)!) with { Text = at.Get(Set) } : null,
@@ -163,9 +163,14 @@ internal static class LimitFormat
         if (at.Has(Within))
         {
             (Amount amount, SourcePosition position) = (at.Get(Within), at.Node(Within)!.At);
-            double within = amount.InUnitOf(metric, position) * (!amount.IsShare ? 1 : AmountFormat.Whole(metric)
-                ?? throw position.Error($"{amount.Text} is a percentage, but {metric.Name} has the unit {metric.Unit}; "
-                    + $"write {BoundEnd.AmountOf(metric)}"));
+            double within = amount.InUnitOf(metric, position);
+            if (amount.IsShare)
+            {
+                within *= AmountFormat.Whole(metric) ?? throw position.Error(
+                    $"{amount.Text} is a percentage, but {metric.Name} has the unit {metric.Unit}; "
+                    + $"write {BoundEnd.AmountOf(metric)}");
+            }
+
             return new Limit(metric, -within, within) { CoversWholeRun = isOfWholeRun };
         }
 
@@ -191,16 +196,22 @@ internal sealed record Expectation(SourcePosition At, string Metric, string? Set
     internal Limit Limit =>
         new(MetricCatalogue.Named(Metric), Min, Max) { CoversWholeRun = Written?.Limit.CoversWholeRun is true };
 
-    /// <summary>The entry as it was parsed; null if a caller made it.</summary>
+    /// <summary>The entry as it was parsed; null if the expectation was created in code.</summary>
     internal WrittenLimit? Written { get; private init; }
 
     internal string? Than => Written?.Than?.Text;
 
-    /// <inheritdoc cref="SetLimit.NotIn"/>
+    /// <summary>Conditions under which it is not checked, as the metric is already a weighted sum over them.</summary>
     internal IReadOnlyList<string> NotIn { get; init; } = [];
 
-    internal SetLimit AsSetLimit =>
-        (Written?.AsSetLimit ?? new(Limit, null, [])) with { Limit = Limit, Set = Set, NotIn = NotIn };
+    internal SetLimit AsSetLimit
+    {
+        get
+        {
+            SetLimit basis = Written?.AsSetLimit ?? new(Limit, Than: null, In: []);
+            return basis with { Limit = Limit, Set = Set, NotIn = NotIn };
+        }
+    }
 
     /// <summary>Whether <c>in</c> is written.</summary>
     internal bool HasConditions => Written?.HasConditions is true;

@@ -23,6 +23,7 @@ internal sealed record WrittenMap(SourcePosition At, WrittenAxis X, WrittenAxis 
         let cell = SweepFactors.At(basis, values, "map")
         select cell with { Name = ScenarioMap.CellOf(x, y), Levels = [], Series = null };
 
+    /// <summary>Rejects axes that do not fit the scenario's sets, or whose inputs overlap.</summary>
     public void Check(IReadOnlyList<WrittenSet> sets)
     {
         if (X.IsSets && Y.IsSets) throw At.Error("both axes are 'sets'; only one can be");
@@ -53,21 +54,20 @@ internal sealed record WrittenMap(SourcePosition At, WrittenAxis X, WrittenAxis 
 internal static class MapFormat
 {
     private static readonly Field<WrittenAxis> X = new("x", Applies.Always, AxisFormat.Section,
-        "The factor on the horizontal axis.", true);
+        "The factor on the horizontal axis.", isRequired: true);
 
     private static readonly Field<WrittenAxis> Y = new("y", Applies.Always, AxisFormat.Section,
-        "The factor on the vertical axis.", true);
+        "The factor on the vertical axis.", isRequired: true);
 
     private static readonly Field<Limit> OutcomeField = new("outcome", Applies.Always,
         new Section<Limit>("an outcome", LimitFormat.Fields, LimitFormat.Read),
-        "A condition on a metric; a run in which the metric is not measured does not meet it.", true);
+        "A condition on a metric; a run in which the metric is not measured does not meet it.", isRequired: true);
 
     public static readonly Section<WrittenMap> Section = new("a map", [X, Y, OutcomeField], at =>
         new WrittenMap(at.At, at.Get(X), at.Get(Y), at.Get(OutcomeField), at.Node(OutcomeField)!.At));
 }
 
 /// <summary>Expands a two-factor <c>map</c> into one parameter set per pair of levels.</summary>
-/// <param name="Text">The parsed map.</param>
 internal sealed record ScenarioMap(WrittenMap Text)
 {
     /// <summary>The set name for a pair of levels.</summary>
@@ -132,6 +132,7 @@ internal sealed record WrittenAxis(string Title, bool IsSets, IReadOnlyList<Writ
     /// <summary>The name of the input that it varies; null for sets and shares.</summary>
     internal YamlScalar? Input { get; init; }
 
+    /// <summary>The axis's input with its value at a level; empty if the axis varies no input.</summary>
     internal (YamlScalar Key, YamlScalar Value)[] ValueAt(WrittenLevel level) =>
         Input is null ? [] : [(Input, level.Value!)];
 }

@@ -4,7 +4,6 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>Expands a grid into one parameter set per strategy, test case and share of affected chunks.</summary>
-/// <param name="Text">The parsed grid.</param>
 internal sealed record ScenarioGrid(WrittenGrid Text)
 {
     private const double Billion = 1_000_000_000;
@@ -45,14 +44,10 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
     /// <summary>Splits a cell name into strategy, case and sensitivity, none of which contains '+'.</summary>
     public static IReadOnlyList<string> PartsOf(string cell) => cell.Split('+');
 
-    /// <summary>Decodes the strategy of a study's arm from a baseline, which has only its name; null for other sets.
-    /// </summary>
+    /// <summary>The strategy in the name of an upgrade study's arm, <c>strategy+all+sensitivity</c>; null for another name. A baseline file stores only that name.</summary>
     internal static string? StoredStrategy(string set) => PartsOf(set) is [var strategy, "all", _] ? strategy : null;
 
     /// <summary>All cells as sets: by strategy, then case, then sensitivity.</summary>
-    /// <param name="basis">The set that every cell starts from.</param>
-    /// <param name="protocol">Reads the protocol.</param>
-    /// <param name="upgrade">Reads the upgrade.</param>
     public IReadOnlyList<ParameterSet> Cells(
         ParameterSet basis, Layered<WrittenProtocol> protocol, Layered<WrittenUpgrade> upgrade)
     {
@@ -78,11 +73,10 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
         return cells;
     }
 
+    /// <summary>Overrides the sensitivity of all images' behaviours, and the chance of all their bugs; null keeps them.</summary>
     private static WrittenUpgrade WithChances(WrittenUpgrade upgrade, double? sensitivity, double? bugChance)
     {
-        if (sensitivity is not null && upgrade.ImageTexts.SelectMany(image => image.Behaviours)
-            .FirstOrDefault(behaviour => behaviour.Value.Behaviour.ChangesSystemChunk) is { Name.At: var at })
-            throw at.Error("a grid's 'sensitivities' apply to all chunks alike; remove them, or 'system-chunk'");
+        if (sensitivity is not null) RejectSystemChunkBehaviours(upgrade);
         long? perBillion = sensitivity is { } share ? (long)Math.Round(share * Billion) : null;
         long? bugsPerBillion = bugChance is { } chance ? (long)Math.Round(chance * Billion) : null;
         return upgrade with
@@ -96,5 +90,15 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
                     bug with { ChancePerBillion = bugsPerBillion ?? bug.ChancePerBillion })],
             })],
         };
+    }
+
+    private static void RejectSystemChunkBehaviours(WrittenUpgrade upgrade)
+    {
+        foreach (WrittenImageBehaviour behaviour in upgrade.ImageTexts.SelectMany(image => image.Behaviours))
+        {
+            if (behaviour.Value.Behaviour.ChangesSystemChunk)
+                throw behaviour.Name.At.Error(
+                    "a grid's 'sensitivities' apply to all chunks alike; remove them, or 'system-chunk'");
+        }
     }
 }

@@ -64,7 +64,7 @@ internal static class TuneFormat
 
     private static readonly Field<long> Runs = new("runs", Applies.Always, Scalars.Whole(1, 10_000_000),
         "The budget: the most runs that the search and its confirmation may use. 'flowsim plan' estimates the time.",
-        true)
+        isRequired: true)
     {
         Example = "3000",
     };
@@ -75,7 +75,7 @@ internal static class TuneFormat
             (rows, _) => RangesOf(rows)),
         "The inputs to search, by path or short name, each with a range such as 900ms..2s or a list of values. A "
             + "duration's range may be relative to another, as in cruise-ctl-max-view-duration + 50ms..500ms.",
-        true)
+        isRequired: true)
     {
         Example = "{ hotstuff-min-timeout: 900ms..2s }",
     };
@@ -89,11 +89,13 @@ internal static class TuneFormat
     /// <summary>A value as a number (nanoseconds for durations); null if not numeric.</summary>
     internal static decimal? NumberOf(string value)
     {
-        return decimal.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number) ? number
-            : Regex.IsMatch(value, GoDuration.Pattern) ? GoDuration.Parse(value).Nanoseconds
-            : RelativeDuration.Relation(new YamlScalar(default, value, false)) is { By: { } by } relation
-                ? (relation.IsLess ? -1 : 1) * NumberOf(by.Text)
-            : InputNumber.Of(Yaml.Word(value))?.Amount;
+        if (decimal.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number))
+            return number;
+        if (Regex.IsMatch(value, GoDuration.Pattern)) return GoDuration.Parse(value).Nanoseconds;
+        // A relative duration, such as "hotstuff-min-timeout - 50ms", counts as its signed offset.
+        if (RelativeDuration.Relation(new YamlScalar(default, value, IsQuoted: false)) is { By: { } offset } relation)
+            return (relation.IsLess ? -1 : 1) * NumberOf(offset.Text);
+        return InputNumber.Of(Yaml.Word(value))?.Amount;
     }
 
     private static TunedRange[] RangesOf(IReadOnlyList<(YamlScalar Key, YamlNode Range)> rows)
@@ -103,21 +105,24 @@ internal static class TuneFormat
         return [.. names.Zip(rows, (name, row) => Parse(name, row.Range))];
     }
 
+    /// <summary>The candidate values of one input, from a range relative to another duration, a list, or a range.</summary>
     private static TunedRange Parse(YamlScalar key, YamlNode written)
     {
         InputPath input = InputList.FindByName(key.Text)!;
-        if (input.Count is not null)
+        bool isNodeCount = input.Count is not null;
+        if (isNodeCount)
             throw key.At.Error("'tune' needs paired runs, and so one network; compare node counts in a 'sweep'");
         if (input.BelongsToStudy)
             throw key.At.Error("'tune' searches no 'upgrade-study'; compare its values in a 'sweep'");
         Setting<Parameters> setting = input.Setting ?? new OtherInput(input.Field);
         string name = input.Setting?.Field.Key ?? key.Text;
-        if (setting.Field.Shape is RelativeDuration && RelativeDuration.Relation(written) is { By: { } by } relation)
+        if (setting.Field.Shape is RelativeDuration
+            && RelativeDuration.Relation(written) is { By: { } offsetRange } relation)
         {
             RelativeDuration.RejectUnknown(relation.To, written);
             if (relation.To == name)
                 throw written.At.Error($"'{name}' is relative to itself; write the range as durations");
-            TunedRange offsets = Parse(key, by);
+            TunedRange offsets = Parse(key, offsetRange);
             return offsets with
             {
                 To = relation.To,
@@ -138,15 +143,17 @@ internal static class TuneFormat
         if (from != 0 && upper.Unit != InputNumber.Of(Yaml.Word(ends[0]))?.Unit)
             throw written.At.Error("the ends of this range have different units; write both alike");
         IEnumerable<string> steps = RoundStepsBetween(from, to, FinestStep(input, upper))
-            .Select(value => TextOf(setting, new YamlScalar(written.At, (upper with { Amount = value }).Text, false)));
+            .Select(amount => new YamlScalar(written.At, (upper with { Amount = amount }).Text, IsQuoted: false))
+            .Select(value => TextOf(setting, value));
         return range with { Values = [.. steps] };
     }
 
-    /// <summary>A millisecond, 1 for a count or size, and otherwise 0.</summary>
+    /// <summary>The smallest step of an input: a millisecond for a duration, 1 for a count or size, else 0 for any.</summary>
     private static decimal FinestStep(InputPath input, InputNumber sample)
     {
         if (sample.IsDuration) return SimDuration.NanosecondsPerMillisecond;
-        return sample.Unit is "B" || input.Field.Shape.Schema(isPartial: true)["type"]?.ToString() is "integer" ? 1 : 0;
+        bool isWhole = sample.Unit is "B" || input.Field.Shape.Schema(isPartial: true)["type"]?.ToString() is "integer";
+        return isWhole ? 1 : 0;
     }
 
     private static IReadOnlyList<YamlNode> EndsOf(YamlNode written) => written is YamlList list ? list.Items
@@ -157,10 +164,9 @@ internal static class TuneFormat
     {
         setting.Field.Shape.Check(value);
         if (setting is OtherInput) return InputNumber.Of(value)?.Text ?? SweepFormat.Value.Read(value);
-        return setting.TextIn(setting.Read(
-            new SectionReader(
-                new YamlMapping(value.At, [new(new YamlScalar(value.At, setting.Field.Key, false), value)])),
-            Parameters.Shipped));
+        YamlScalar key = new(value.At, setting.Field.Key, IsQuoted: false);
+        SectionReader onlyThisKey = new(new YamlMapping(value.At, [new(key, value)]));
+        return setting.TextIn(setting.Read(onlyThisKey, Parameters.Shipped));
     }
 
     /// <summary>Round numbers between two values, including both ends.</summary>
@@ -200,6 +206,7 @@ internal static class TuneFormat
         public override Parameters Copy(Parameters from, Parameters to) => to;
     }
 
+    /// <summary>Accepts a range, such as <c>1..5</c> or <c>1 to 5</c>, or a list of values, and returns it unparsed.</summary>
     private sealed class RangeShape : YamlShape<YamlNode>
     {
         public override string Expected => "a range such as 900ms..2s, or a list of values";

@@ -10,8 +10,11 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record StudyCanary(int Count, long Share, SimDuration? Soak)
 {
     /// <summary>The number of canaries among a role's nodes; at least one.</summary>
-    public int Among(int nodes) => int.Clamp(
-        Count + (int)((nodes * Share + StudyFormat.Everything / 2) / StudyFormat.Everything), 1, nodes);
+    public int Among(int nodes)
+    {
+        long roundedShareOfNodes = (nodes * Share + StudyFormat.Everything / 2) / StudyFormat.Everything;
+        return int.Clamp(Count + (int)roundedShareOfNodes, 1, nodes);
+    }
 }
 
 /// <summary>The key <c>canary</c> of a study's rollout.</summary>
@@ -22,7 +25,7 @@ internal static class CanaryFormat
     private static readonly ScalarShape<long> Whole = Scalars.Whole(0, 1_000);
 
     private static readonly Field<long> Count = new("count", Applies.Always, Whole, "This many nodes of each role.",
-        "1")
+        usual: "1")
     {
         Synonyms = ["nodes", "canaries"],
     };
@@ -39,16 +42,18 @@ internal static class CanaryFormat
         Synonyms = ["soak-time"],
     };
 
+    private static readonly ScalarShape<StudyCanary?> ShortForm = new(Expected, Parse, () => new JsonObject
+    {
+        ["anyOf"] = new JsonArray(Whole.Schema(isPartial: false), ShareFormat.Share.Schema(isPartial: false),
+            new JsonObject { ["type"] = "boolean" }, new JsonObject { ["const"] = "none" }),
+    });
+
     public static readonly Field<StudyCanary?> Key = new("canary", Applies.WithWaves,
-        new EitherShape<StudyCanary?>(Expected,
-        new ScalarShape<StudyCanary?>(Expected, Parse, () => new JsonObject
-        {
-            ["anyOf"] = new JsonArray(Whole.Schema(isPartial: false), ShareFormat.Share.Schema(isPartial: false),
-                new JsonObject { ["type"] = "boolean" }, new JsonObject { ["const"] = "none" }),
-        }), null, new Section<StudyCanary?>("the canaries of a study", [Count, Share, Soak], Build)),
+        new EitherShape<StudyCanary?>(Expected, scalar: ShortForm, list: null,
+            mapping: new Section<StudyCanary?>("the canaries of a study", [Count, Share, Soak], Build)),
         "Nodes of each role that get the new image in an extra wave before the others. The rollout then has "
             + "'gate: true', unless it names another. "
-            + "A count or share alone has the default soak time, also in a set.", "none")
+            + "A count or share alone has the default soak time, also in a set.", usual: "none")
     {
         Alias = "canary",
         Label = "Canaries",
@@ -56,10 +61,14 @@ internal static class CanaryFormat
         Synonyms = ["canaries"],
     };
 
-    private static StudyCanary? Build(SectionReader at) => at.Has(Count) && at.Has(Share)
-        ? throw at.Error("'count' and 'share' are mutually exclusive; keep one, also between a set and its study",
-            Share)
-        : Read(at.Or(Count, at.Has(Share) ? 0 : 1), at.Or(Share, 0), at.Has(Soak) ? at.Get(Soak) : null);
+    private static StudyCanary? Build(SectionReader at)
+    {
+        if (at.Has(Count) && at.Has(Share))
+            throw at.Error("'count' and 'share' are mutually exclusive; keep one, also between a set and its study",
+                Share);
+        long defaultCount = at.Has(Share) ? 0 : 1;
+        return Read(at.Or(Count, defaultCount), at.Or(Share, 0), at.Has(Soak) ? at.Get(Soak) : null);
+    }
 
     private static StudyCanary? Parse(string text)
     {

@@ -5,8 +5,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The key <c>time-compression</c> of a study, and the scenario key <c>compressed</c> that it expands to.
-/// </summary>
+/// <summary>The key <c>time-compression</c> of a study, and the scenario key <c>compressed</c> that it expands to. Compression divides operators' long intervals by a factor, so that a rollout of days simulates in minutes.</summary>
 internal static class CompressionFormat
 {
     public const int LargestFactor = 10_000;
@@ -31,7 +30,7 @@ internal static class CompressionFormat
     };
 
     private static readonly Field<long> By = new("by", Applies.Always, Scalars.Whole(2, LargestFactor),
-        "The factor by which the scenario's operator times have been divided.", true);
+        "The factor by which the scenario's operator times have been divided.", isRequired: true);
 
     private static readonly Field<bool> Downtimes = new("downtimes", Applies.Always, Scalars.Truth,
         "Whether downtimes or swap delays have been shortened too; stalls are then not reported. Default false.");
@@ -61,32 +60,20 @@ internal static class CompressionFormat
         (Downtimes.Key, compression.ShortensDowntimes), (BeyondRule.Key, compression.ExceedsRule),
         (RealDowntime.Key, compression.RealDowntime));
 
-    /// <summary>
-    /// Raises the images' shares of affected chunks, since a time-compressed chunk stands for several real ones.
-    /// A cold bug keeps its share, as its memory and the number of starts are not compressed. Restores get the factor,
-    /// which shortens their loading.
-    /// </summary>
-    public static WrittenUpgrade? Raised(WrittenUpgrade? upgrade, TimeCompression? compression) =>
-        upgrade is null || compression is not { Factor: var factor } ? upgrade : upgrade with
+    /// <summary>An upgrade with higher shares of affected chunks, since a time-compressed chunk stands for several real ones. Its restores also get the factor, which shortens the loading of their state.</summary>
+    public static WrittenUpgrade? Raised(WrittenUpgrade? upgrade, TimeCompression? compression)
+    {
+        if (upgrade is null || compression is not { Factor: var factor }) return upgrade;
+        WrittenUpgrade scaled = upgrade with
         {
             RealImages = upgrade.Images,
-            WrittenOperator = upgrade.WrittenOperator is { Restores: { } restores } operators
-                && !OldPlanning.RestoresWithoutLoading
-                ? operators with { Restores = restores with { Rate = restores.Rate with { Compression = factor } } }
-                : upgrade.WrittenOperator,
-            Images = [.. upgrade.Images.Select(image => image with
-            {
-                Behaviours = [.. image.Behaviours.Select(entry => entry with
-                {
-                    Behaviour = entry.Behaviour with
-                    {
-                        SensitivityPerBillion = Raised(entry.Behaviour.SensitivityPerBillion, factor),
-                    },
-                })],
-                Bugs = [.. image.Bugs.Select(bug => bug.Conditions?.When is ProcessAge.Cold ? bug
-                    : bug with { ChancePerBillion = Raised(bug.ChancePerBillion, factor) })],
-            })],
+            Images = [.. upgrade.Images.Select(image => WithRaisedShares(image, factor))],
         };
+        if (upgrade.WrittenOperator is not { Restores: { } restores } operators || OldPlanning.RestoresWithoutLoading)
+            return scaled;
+        restores = restores with { Rate = restores.Rate with { Compression = factor } };
+        return scaled with { WrittenOperator = operators with { Restores = restores } };
+    }
 
     /// <summary>
     /// Returns 1 - (1 - s)^k for a share s and a factor k: the chance that any of the k real chunks behind a simulated
@@ -96,6 +83,7 @@ internal static class CompressionFormat
     {
         Int128 one = Billion * Billion;
         Int128 unaffected = one;
+        // Exponentiation by squaring.
         for (Int128 power = (Billion - perBillion) * Billion; factor > 0; factor /= 2, power = power * power / one)
         {
             if (factor % 2 == 1) unaffected = unaffected * power / one;
@@ -104,8 +92,25 @@ internal static class CompressionFormat
         return (long)((one - unaffected + Billion / 2) / Billion);
     }
 
-    private static long? ParseFactor(string text) =>
-        Suggestions.Same(text, [Auto]) is not null ? null
-        : text.Any(char.IsDigit) ? Factor.Parse(text.TrimEnd('x', 'X', '×', ' '))
-        : throw new FormatException($"'{text}' is not a factor; write 'auto', a number such as 20, or 1 for none");
+    private static Image WithRaisedShares(Image image, int factor) => image with
+    {
+        Behaviours = [.. image.Behaviours.Select(entry => entry with
+        {
+            Behaviour = entry.Behaviour with
+            {
+                SensitivityPerBillion = Raised(entry.Behaviour.SensitivityPerBillion, factor),
+            },
+        })],
+        // A cold bug strikes for some blocks after a start. Neither those blocks nor the starts are compressed, so it keeps its share.
+        Bugs = [.. image.Bugs.Select(bug => bug.Conditions?.When is ProcessAge.Cold ? bug
+            : bug with { ChancePerBillion = Raised(bug.ChancePerBillion, factor) })],
+    };
+
+    private static long? ParseFactor(string text)
+    {
+        if (Suggestions.Same(text, [Auto]) is not null) return null;
+        if (!text.Any(char.IsDigit))
+            throw new FormatException($"'{text}' is not a factor; write 'auto', a number such as 20, or 1 for none");
+        return Factor.Parse(text.TrimEnd('x', 'X', '×', ' '));
+    }
 }

@@ -3,9 +3,8 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>The parsed <c>orderings</c> key, which makes a study enumerate the orders of one node's events.</summary>
-/// <param name="At">Where it is written.</param>
-/// <param name="ForgetsBeacons">See <see cref="OrderingArm.ForgetsBeacons"/>.</param>
-/// <param name="SwapsVerifiers">See <see cref="OrderingArm.SwapsVerifiers"/>; null for the study's.</param>
+/// <param name="ForgetsBeacons">Under <c>hcu</c>, whether a joining node knows no earlier version beacon.</param>
+/// <param name="SwapsVerifiers">Under <c>hcu</c>, whether operators restart the verification nodes; null to follow the study's <c>verifiers</c>.</param>
 internal sealed record WrittenOrderings(SourcePosition At, bool ForgetsBeacons, bool? SwapsVerifiers);
 
 /// <summary>The <c>orderings</c> key of an <c>upgrade-study</c>.</summary>
@@ -16,7 +15,7 @@ internal static class OrderingFormat
     private static readonly Field<bool> Knowledge = new("knowledge", Applies.Always,
         Choices.Define("a source of version beacons", [("snapshot", false), ("memory-only", true)]),
         "Under hcu, which version beacons a joining node knows: the latest (snapshot, as in flow-go), or none "
-            + "(memory-only, which is hypothetical).", "snapshot")
+            + "(memory-only, which is hypothetical).", usual: "snapshot")
     { AppliesToOrderings = true };
 
     private static readonly Field<bool> Verifiers = new(ProcedureFormat.Verifiers.Key, Applies.Always,
@@ -26,15 +25,17 @@ internal static class OrderingFormat
     { AppliesToOrderings = true };
 
     public static readonly Field<WrittenOrderings> Key = new("orderings", Applies.Always,
-            new EitherShape<WrittenOrderings>(Expected,
-            new MappedShape<string, WrittenOrderings>(
+        new EitherShape<WrittenOrderings>(Expected,
+            scalar: new MappedShape<string, WrittenOrderings>(
                 Scalars.OneOf("a choice of orderings", ["all"], meant: _ => $"write {Expected}"),
-                (_, node) => new WrittenOrderings(node.At, false, null)),
-            null, new Section<WrittenOrderings>("the orderings of a study", [Knowledge, Verifiers],
-                at => new WrittenOrderings(at.At, at.Or(Knowledge, false),
-                    at.Has(Verifiers) ? at.Get(Verifiers) : null))),
+                (_, node) => new WrittenOrderings(node.At, ForgetsBeacons: false, SwapsVerifiers: null)),
+            list: null,
+            mapping: new Section<WrittenOrderings>("the orderings of a study", [Knowledge, Verifiers], Build)),
         "Instead of sampling, simulates every ordering of one node's upgrade, restart, restore, copy or join on a "
             + "small fixed network, with all chunks affected. Each set and strategy is a column of the limitations "
-            + "table.", "none")
+            + "table.", usual: "none")
     { OnlyInSets = "write one of 'sets' for each value", OnWord = "all", AppliesToOrderings = true };
+
+    private static WrittenOrderings Build(SectionReader at) =>
+        new(at.At, at.Or(Knowledge, false), at.Has(Verifiers) ? at.Get(Verifiers) : null);
 }

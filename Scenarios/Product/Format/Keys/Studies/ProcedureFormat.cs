@@ -42,7 +42,12 @@ internal sealed record NodeCounts(int Execution, int Verification, SourcePositio
 {
     public static readonly IReadOnlyList<Role> Roles = [Role.Execution, Role.Verification];
 
-    public int Get(Role role) => role == Role.Execution ? Execution : role == Role.Verification ? Verification : 0;
+    public int Get(Role role) => role switch
+    {
+        Role.Execution => Execution,
+        Role.Verification => Verification,
+        _ => 0,
+    };
 }
 
 /// <summary>The keys <c>verifiers</c>, <c>verifier-restarts</c>, <c>early</c> and <c>outdated</c> of a study.</summary>
@@ -55,7 +60,7 @@ internal static class ProcedureFormat
     public static readonly Field<bool> Verifiers = new("verifiers", Applies.UnderHcu, Ways,
         "Under hcu. by-operator: as in flow-go, verification nodes do not stop, and their operators restart them "
             + "around the height. like-execution: they stop at the height, which needs a change to flow-go. "
-            + "That is the default only with 'max-version', which needs one too.", "by-operator")
+            + "That is the default only with 'max-version', which needs one too.", usual: "by-operator")
     { AppliesToOrderings = true };
 
     private static readonly SimDuration DefaultLead = SimDuration.FromSeconds(300);
@@ -63,7 +68,7 @@ internal static class ProcedureFormat
 
     private static readonly Field<SimDuration> Before = new("before", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Month),
-        "How long before the upgrade height the period begins.", "0s");
+        "How long before the upgrade height the period begins.", usual: "0s");
 
     private static readonly Field<SimDuration> After = new("after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Month),
@@ -74,40 +79,37 @@ internal static class ProcedureFormat
         new Section<(SimDuration, SimDuration?)>("the restarts of verification nodes", [Before, After],
             at => (at.Or(Before, DefaultRestarts.Before), at.Has(After) ? at.Get(After) : DefaultRestarts.After))
         {
-            Advice = node => node is YamlScalar time && Before.Shape.Takes(time)
-                && Scalars.Short(GoDuration.Format(TypedDuration.Parse(time.Text))) is var length
-                ? $"write '{{ before: 0s, after: {length} }}' or '{{ before: {length}, after: 0s }}'"
-                : KeyHints.Empty(node) ?? "write both ends, as in '{ before: 0s, after: 10s }'",
+            Advice = AdviceOnRestarts,
         },
         "Under hcu, each verification node restarts with the new image at a random time in this period. It is real "
             + "time, and never compressed.")
     {
-        Range = new("verifier-restarts", "the period of the verifiers' restarts", 3, Order: 10,
+        Range = new("verifier-restarts", "the period of the verifiers' restarts", Factor: 3, Order: 10,
             RangeKind.VerifierPeriod),
     };
 
     private static readonly Field<long> Execution = new("execution", Applies.Always, Scalars.Whole(0, 10_000),
-        "This many execution nodes.", "0");
+        "This many execution nodes.", usual: "0");
 
     private static readonly Field<long> Verification = new("verification", Applies.Always, Scalars.Whole(0, 10_000),
-        "This many verification nodes.", "0");
+        "This many verification nodes.", usual: "0");
 
     private static readonly Field<SimDuration> EarlyBy = new("before", Applies.WithEarlyNodes,
         Scalars.Duration(SimDuration.Zero, Month),
-        "How long before the upgrade height they are up with the new image.", "5m")
+        "How long before the upgrade height they are up with the new image.", usual: "5m")
     { CompressedDownTo = SimDuration.Zero };
 
-    private static readonly Field<(NodeCounts? Nodes, SimDuration)> Early = new("early", Applies.UnderHcu,
+    private static readonly Field<(NodeCounts? Nodes, SimDuration EarlyBy)> Early = new("early", Applies.UnderHcu,
         StudyFormat.OrNone("{ execution: 2 }", new Section<(NodeCounts?, SimDuration)>("the early nodes",
             [Execution, Verification, EarlyBy], at => (CountsOf(at), at.Or(EarlyBy, DefaultLead)))),
-        "Under hcu, nodes that run the new image before the upgrade height.", "none")
+        "Under hcu, nodes that run the new image before the upgrade height.", usual: "none")
     { NoEstimateIf = early => early.Nodes is not null };
 
     private static readonly Field<NodeCounts?> Outdated = new("outdated", Applies.Always,
         StudyFormat.OrNone("{ verification: 1 }",
             new Section<NodeCounts?>("the outdated nodes", [Execution, Verification], CountsOf)),
         "Nodes that run an older release, and get the new image only if they stop. That release differs from the "
-            + "current one as the new one does, so it approves the results of early nodes.", "none")
+            + "current one as the new one does, so it approves the results of early nodes.", usual: "none")
     { NoEstimateIf = nodes => nodes is not null };
 
     public static readonly IReadOnlyList<Field> Keys =
@@ -115,37 +117,59 @@ internal static class ProcedureFormat
         Verifiers, Restarts, DrainFormat.Key, OwnProcedureFormat.InStudy, OwnProcedureFormat.Settings, Early, Outdated,
     ];
 
+    /// <summary>From the height until each node's swap delay ends, unless the runs of an earlier release are read.</summary>
     private static (SimDuration Before, SimDuration? After) DefaultRestarts =>
         (OldPlanning.VerifierRestarts ?? SimDuration.Zero, OldPlanning.VerifierRestarts);
 
     public static StudyProcedure Read(SectionReader study)
     {
         (NodeCounts? early, SimDuration earlyBy) = study.Or(Early, default);
-        if (study.Or(DrainFormat.Key, null) is not null && !study.Or(Verifiers, true))
-            throw study.Error("in a drain, operators restart the verification nodes; write 'verifiers: by-operator', "
-                + "or 'drain: none'", Verifiers);
-        if (DrainFormat.OfChanges.Select(key => study.Or(DrainFormat.Key, null)?.Text.Find(key.Key))
-            .FirstOrDefault(value => value is not (null or YamlScalar { Text: "0" })) is { } hazard)
-            throw hazard.At.Error(DrainFormat.NeverInStudy);
+        WrittenDrain? drain = study.Or(DrainFormat.Key, null);
+        if (drain is not null) RejectDrainConflicts(study, drain);
+        bool defaultByOperator =
+            study.Or(MaxVersionFormat.InStudy, VersionCap.None) is VersionCap.None && !OldPlanning.StopsVerifiers;
+        bool? writtenByOperator = study.Has(Verifiers) ? study.Get(Verifiers) : null;
         return new StudyProcedure
         {
-            IsByOperator = study.Or(Verifiers,
-                study.Or(MaxVersionFormat.InStudy, VersionCap.None) is VersionCap.None && !OldPlanning.StopsVerifiers),
-            ByOperatorAt = study.Or(Verifiers, false) ? study.Node(Verifiers)!.At : null,
+            IsByOperator = writtenByOperator ?? defaultByOperator,
+            ByOperatorAt = writtenByOperator is true ? study.Node(Verifiers)!.At : null,
             Restarts = study.Or(Restarts, DefaultRestarts),
-            Drain = study.Or(DrainFormat.Key, null),
+            Drain = drain,
             Own = study.Or(OwnProcedureFormat.InStudy, null),
             OwnSettings = study.Or(OwnProcedureFormat.Settings, []).Count > 0
                 ? study.Node(OwnProcedureFormat.Settings)
                 : null,
-            SelfStopAt = study.Or(Verifiers, true) ? null : study.Node(Verifiers)!.At,
+            SelfStopAt = writtenByOperator is false ? study.Node(Verifiers)!.At : null,
             Early = early,
             EarlyBy = early is null ? SimDuration.Zero : earlyBy,
             Outdated = study.Or(Outdated, null),
         };
     }
 
-    private static NodeCounts? CountsOf(SectionReader at) => at.Or(Execution, 0) + at.Or(Verification, 0) == 0
-        ? null
-        : new NodeCounts((int)at.Or(Execution, 0), (int)at.Or(Verification, 0), at.At);
+    private static void RejectDrainConflicts(SectionReader study, WrittenDrain drain)
+    {
+        if (study.Has(Verifiers) && !study.Get(Verifiers))
+            throw study.Error("in a drain, operators restart the verification nodes; write 'verifiers: by-operator', "
+                + "or 'drain: none'", Verifiers);
+        foreach (Field hazard in DrainFormat.OfChanges)
+        {
+            if (drain.Text.Find(hazard.Key) is { } count and not YamlScalar { Text: "0" })
+                throw count.At.Error(DrainFormat.NeverInStudy);
+        }
+    }
+
+    /// <summary>The advice if <c>verifier-restarts</c> is no mapping, such as a single duration.</summary>
+    private static string AdviceOnRestarts(YamlNode node)
+    {
+        if (node is not YamlScalar time || !Before.Shape.Takes(time))
+            return KeyHints.Empty(node) ?? "write both ends, as in '{ before: 0s, after: 10s }'";
+        string length = Scalars.Short(GoDuration.Format(TypedDuration.Parse(time.Text)));
+        return $"write '{{ before: 0s, after: {length} }}' or '{{ before: {length}, after: 0s }}'";
+    }
+
+    private static NodeCounts? CountsOf(SectionReader at)
+    {
+        (long execution, long verification) = (at.Or(Execution, 0), at.Or(Verification, 0));
+        return execution + verification == 0 ? null : new NodeCounts((int)execution, (int)verification, at.At);
+    }
 }

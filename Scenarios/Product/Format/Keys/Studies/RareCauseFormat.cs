@@ -43,10 +43,16 @@ internal sealed record SeedStrata(
     /// </summary>
     public IReadOnlySet<ulong> Ordinary { get; init; } = new HashSet<ulong>();
 
-    /// <summary>All strata, the most relevant first, then a null entry for seeds added on the command line.</summary>
-    public IReadOnlyList<(Stratum? Stratum, NodeRange? LostNodes)> All => Screening is null
-        ? [(Stratum.WithCause, null), (Stratum.WithoutCause, null), (null, null)]
-        : [.. Screening.Strata.Select(stratum => (Stratum.ByOrderings, stratum.LostNodes)), (null, null)];
+    /// <summary>All strata, the most relevant first, and then one for the seeds added on the command line.</summary>
+    public IReadOnlyList<(Stratum? Stratum, NodeRange? LostNodes)> All
+    {
+        get
+        {
+            (Stratum?, NodeRange?) addedSeeds = (null, null);
+            if (Screening is null) return [(Stratum.WithCause, null), (Stratum.WithoutCause, null), addedSeeds];
+            return [.. Screening.Strata.Select(stratum => (Stratum.ByOrderings, stratum.LostNodes)), addedSeeds];
+        }
+    }
 
     /// <summary>A seed's stratum; null for one that was added on the command line.</summary>
     public Stratum? Find(ulong seed) => BySeed.TryGetValue(seed, out Stratum stratum) ? stratum : null;
@@ -57,7 +63,8 @@ internal static class RareCauseFormat
 {
     private static readonly Field<string> Event = new("event", Applies.Always,
         Scalars.OneOf("an event that seeds can be screened for", ["restore", "restart", "crash", Orderings]),
-        $"One of the study's random 'restores' or 'restarts', or {Orderings}. crash is another word for restart.", true)
+        $"One of the study's random 'restores' or 'restarts', or {Orderings}. crash is another word for restart.",
+        isRequired: true)
     {
         Synonyms = ["cause", "kind"],
         Example = "restore",
@@ -84,15 +91,15 @@ internal static class RareCauseFormat
 
     private static readonly MappedShape<string, WrittenRareCause> Word = new(
         Scalars.OneOf("a rare cause", [Orderings], meant: _ => $"write {Expected}"),
-        (_, node) => new WrittenRareCause(node.At, CaseKind.Upgrade, Role.Execution, null));
+        (_, node) => new WrittenRareCause(node.At, CaseKind.Upgrade, Role.Execution, SeedsWithout: null));
 
     public static readonly Field<WrittenRareCause> Key = new("rare-cause", Applies.Always,
-        new EitherShape<WrittenRareCause>(Expected, Word, null,
-            new Section<WrittenRareCause>("a rare cause",
+        new EitherShape<WrittenRareCause>(Expected, scalar: Word, list: null,
+            mapping: new Section<WrittenRareCause>("a rare cause",
                 [Event, RoleName, SeedsWithout, Allocation, MinSeeds], Build)),
         $"Estimates small risks per upgrade from screened seeds. With {Orderings}, each of 'seeds' is replaced by one "
             + "seed per stratum, by the number of execution nodes that are predicted to diverge or get stuck. With an "
-            + "event, each is replaced by a seed under which the event occurs.", "none")
+            + "event, each is replaced by a seed under which the event occurs.", usual: "none")
     { SharedBecause = "it chooses the seeds, which all sets share" };
 
     private static WrittenRareCause Build(SectionReader at)
@@ -105,10 +112,10 @@ internal static class RareCauseFormat
         string name = at.Or(RoleName, NodesFormat.NameOf(Role.Execution));
         Role role = NodesFormat.Roles.First(entry => entry.Name == name).Role;
         CaseKind kind = at.Get(Event) is "restore" ? CaseKind.Restore : CaseKind.Restart;
-        return (kind, role) is (CaseKind.Restore, Role.Consensus or Role.Collection)
-            ? throw at.Error($"{name} nodes are never restored, as they would contradict their own votes; write "
-                + "execution, verification or access, or 'event: restart'", RoleName)
-            : new WrittenRareCause(at.At, kind, role, at.Has(SeedsWithout) ? (int)at.Get(SeedsWithout) : null);
+        if (kind is CaseKind.Restore && role is Role.Consensus or Role.Collection)
+            throw at.Error($"{name} nodes are never restored, as they would contradict their own votes; write "
+                + "execution, verification or access, or 'event: restart'", RoleName);
+        return new WrittenRareCause(at.At, kind, role, at.Has(SeedsWithout) ? (int)at.Get(SeedsWithout) : null);
     }
 
     private static WrittenRareCause OfOrderings(SectionReader at, bool isByWeight)
@@ -119,7 +126,7 @@ internal static class RareCauseFormat
             throw at.Error($"{Orderings} has no 'seeds-without'; write 'allocation: {ByWeight}' for more runs in the "
                 + "common strata", SeedsWithout);
         if (at.Has(MinSeeds) && !isByWeight) throw at.Error($"'min-seeds' needs 'allocation: {ByWeight}'", MinSeeds);
-        return new WrittenRareCause(at.At, CaseKind.Upgrade, Role.Execution, null)
+        return new WrittenRareCause(at.At, CaseKind.Upgrade, Role.Execution, SeedsWithout: null)
         {
             IsByWeight = isByWeight,
             MinSeeds = at.Has(MinSeeds) ? (int)at.Get(MinSeeds) : null,

@@ -8,28 +8,32 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="WrittenStartUp">The start-up time as written.</param>
 internal sealed record ReleaseCosts(ImageCosts? Processing, Quantiles? StartUp, YamlNode? WrittenStartUp)
 {
-    public static readonly ReleaseCosts None = new(null, null, null);
+    public static readonly ReleaseCosts None = new(Processing: null, StartUp: null, WrittenStartUp: null);
 
     public static readonly Field[] SwitchKeys = [OwnSwitchesFormat.OfImage, OwnSwitchesFormat.FlagLine];
 
     public static readonly Field[] Keys = [ImageFormat.Costs, ImageFormat.StartUp, .. SwitchKeys];
 
-    /// <inheritdoc cref="WrittenImage.Switches"/>
+    /// <summary>What the release's <c>switches</c> and <c>flags</c> set, as keys; null without either.</summary>
     public YamlMapping? Switches { get; private init; }
 
     /// <summary>The <see cref="SwitchKeys"/> as written; null without them.</summary>
     private YamlMapping? WrittenSwitches { get; init; }
 
-    /// <summary>All of it as YAML keys of the new image.</summary>
+    /// <summary>The processing times, start-up time, switches and flags as YAML keys of the new image.</summary>
     public YamlMapping OfImage =>
         Yaml.Mapping((ImageFormat.Costs.Key, Processing?.Written), (ImageFormat.StartUp.Key, WrittenStartUp))
             .With(WrittenSwitches ?? Yaml.Mapping());
 
-    public static ReleaseCosts Of(SectionReader at) => new(
-        at.Or(ImageFormat.Costs, null!) is { Written.Entries.Count: > 0 } costs ? costs : null,
-        at.Or(ImageFormat.StartUp, null!), at.Node(ImageFormat.StartUp))
+    /// <summary>Reads the <see cref="Keys"/> of a study's <c>change</c> section.</summary>
+    public static ReleaseCosts Of(SectionReader at)
     {
-        Switches = OwnSwitchesFormat.In(at.Only(SwitchKeys)),
-        WrittenSwitches = SwitchKeys.Any(at.Has) ? at.Only(SwitchKeys) : null,
-    };
+        ImageCosts? processing = at.Or(ImageFormat.Costs, null!);
+        if (processing is { Written.Entries.Count: 0 }) processing = null;
+        return new(processing, at.Or(ImageFormat.StartUp, null!), at.Node(ImageFormat.StartUp))
+        {
+            Switches = OwnSwitchesFormat.In(at.Only(SwitchKeys)),
+            WrittenSwitches = SwitchKeys.Any(at.Has) ? at.Only(SwitchKeys) : null,
+        };
+    }
 }

@@ -20,17 +20,27 @@ internal static class ReleaseRules
 
     /// <summary>Checks that every strategy can roll out the study's consensus rules.</summary>
     /// <exception cref="ScenarioException">The study has rules, and a strategy that cannot roll them out.</exception>
-    public static WrittenStudy Checked(WrittenStudy study) => study.Change.Rules is { } rules
-        && study.Strategies.Except([StrategySetup.Rolling, StrategySetup.Spork])
-            .FirstOrDefault(setup => !IsVersioned(setup)) is { } other
-            ? throw rules.At.Error($"'{other.Name}' switches execution rules, not consensus rules; under 'strategies', "
-                + "choose from rolling, protocol-version, when-ready and spork")
-            : study;
+    public static WrittenStudy Checked(WrittenStudy study)
+    {
+        if (study.Change.Rules is not { } rules) return study;
+        foreach (StrategySetup strategy in study.Strategies)
+        {
+            if (strategy == StrategySetup.Rolling || strategy == StrategySetup.Spork || IsVersioned(strategy)) continue;
+            throw rules.At.Error($"'{strategy.Name}' switches execution rules, not consensus rules; under "
+                + "'strategies', choose from rolling, protocol-version, when-ready and spork");
+        }
 
-    /// <summary>The consensus rules as YAML keys of the new image.</summary>
-    public static YamlMapping OfImage(YamlMapping? rules, StrategySetup strategy) => Yaml.Mapping(
-        (ModelFormat.Parameters.Key, rules is null ? null : Yaml.Mapping((Key.Key,
-            rules.With(RulesFormat.From.Key, IsVersioned(strategy) ? StrategySetup.NewProtocolVersion : null)))));
+        return study;
+    }
+
+    /// <summary>The rules as keys of the new image, <c>parameters: { rules: … }</c>; empty without rules.</summary>
+    public static YamlMapping OfImage(YamlMapping? rules, StrategySetup strategy)
+    {
+        YamlMapping? imageRules =
+            rules?.With(RulesFormat.From.Key, IsVersioned(strategy) ? StrategySetup.NewProtocolVersion : null);
+        YamlMapping? parameters = imageRules is null ? null : Yaml.Mapping((Key.Key, imageRules));
+        return Yaml.Mapping((ModelFormat.Parameters.Key, parameters));
+    }
 
     private static bool IsVersioned(StrategySetup strategy) =>
         strategy == StrategySetup.ProtocolVersion || strategy == StrategySetup.WhenReady;

@@ -24,20 +24,23 @@ internal static class RolesFormat
             new ListShape<Role>("a list of at least one role", Choices.Define("a role", NodesFormat.Roles), 1, 100),
             Distinct);
 
+    private static readonly YamlShape<StudyRoles> WordOrList = new EitherShape<StudyRoles>(
+        "a list of roles such as [consensus], 'all' or 'execution-and-verification'",
+        scalar: Choices.Define<StudyRoles>("the roles to upgrade",
+        [
+            ("all", Everybody), ("execution-and-verification", new(All, SparesOthersUnderHcu: true)),
+            .. NodesFormat.Roles.Select(role => (role.Name, new StudyRoles([role.Role]))),
+        ]),
+        list: new MappedShape<IReadOnlyList<Role>, StudyRoles>(List, (roles, _) => new StudyRoles(roles)),
+        mapping: null)
+    { Advice = AsList };
+
     public static readonly Field<StudyRoles> Key = new("roles", Applies.WithOwnRoles,
-        new MappedShape<StudyRoles, StudyRoles>(
-            new EitherShape<StudyRoles>("a list of roles such as [consensus], 'all' or 'execution-and-verification'",
-                Choices.Define<StudyRoles>("the roles to upgrade",
-                [
-                    ("all", Everybody), ("execution-and-verification", new(All, SparesOthersUnderHcu: true)),
-                    .. NodesFormat.Roles.Select(role => (role.Name, new StudyRoles([role.Role]))),
-                ]),
-                new MappedShape<IReadOnlyList<Role>, StudyRoles>(List, (roles, _) => new StudyRoles(roles)), null)
-            { Advice = AsList },
-            (roles, node) => roles with { At = node.At }),
+        new MappedShape<StudyRoles, StudyRoles>(WordOrList, (roles, node) => roles with { At = node.At }),
         "The roles that get the release, such as [consensus]; the others keep the old image. rolling takes any, "
         + "protocol-version and when-ready need all, and the other strategies need execution and verification. "
-        + "execution-and-verification: those two under hcu, as in Flow's guide, and all under other strategies.", "all")
+        + "execution-and-verification: those two under hcu, as in Flow's guide, and all under other strategies.",
+        usual: "all")
     { Alias = "roles", Label = "Roles" };
 
     /// <summary>Rejects roles without which a strategy of the study cannot work.</summary>
@@ -47,20 +50,23 @@ internal static class RolesFormat
         foreach (StrategySetup strategy in study.Strategies)
         {
             if (strategy.Needs.Roles.All(roles.Listed.Contains)) continue;
-            string needed = strategy.Needs.Roles.Count == All.Count ? "all roles"
+            bool needsAll = strategy.Needs.Roles.Count == All.Count;
+            string needed = needsAll ? "all roles"
                 : $"{string.Join(" and ", strategy.Needs.Roles.Select(NodesFormat.NameOf))} nodes";
+            string whatToWrite = needsAll ? "'roles: all'" : "them under 'roles'";
             throw roles.At!.Value.Error($"{strategy.Name} must upgrade {needed}, as {strategy.Needs.Because}; write "
-                + $"{(strategy.Needs.Roles.Count == All.Count ? "'roles: all'" : "them under 'roles'")}, or "
-                + "'strategies: [rolling]' for a compatible release");
+                + $"{whatToWrite}, or 'strategies: [rolling]' for a compatible release");
         }
     }
 
     /// <summary>Advice for several roles in one string, such as <c>consensus, execution</c>.</summary>
-    private static string? AsList(YamlNode node) => node is YamlScalar word
-        && word.Text.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries) is [_, _, ..] names
-        && List.Takes(Yaml.List(names))
-        ? $"write [{string.Join(", ", names)}], without quotes"
-        : null;
+    private static string? AsList(YamlNode node)
+    {
+        if (node is not YamlScalar word) return null;
+        string[] names = word.Text.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries);
+        bool isListOfRoles = names.Length > 1 && List.Takes(Yaml.List(names));
+        return isListOfRoles ? $"write [{string.Join(", ", names)}], without quotes" : null;
+    }
 
     private static IReadOnlyList<Role> Distinct(IReadOnlyList<Role> roles, YamlNode node)
     {

@@ -13,43 +13,43 @@ internal sealed record ExpandedStudy(
     /// <summary>The study's arms: one per generated set or grid cell, in order.</summary>
     public IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
-    /// <inheritdoc cref="Scenario.Caveats"/>
+    /// <summary>The notes that change what the study's answer means.</summary>
     public IReadOnlyList<Analysis.Result.PlanCaveat> Caveats { get; init; } = [];
 
-    /// <inheritdoc cref="Scenario.Descriptions"/>
+    /// <summary>Descriptions for reports, by set, arm or mechanism; null if none has one.</summary>
     public IReadOnlyDictionary<string, string>? Descriptions { get; init; }
 
-    /// <inheritdoc cref="Scenario.Clocks"/>
+    /// <summary>What converts the stalls of each set to real time; null without time compression.</summary>
     public IReadOnlyDictionary<string, Analysis.Measures.RealClock>? Clocks { get; init; }
 
-    /// <inheritdoc cref="Scenario.StudyAssumptionRows"/>
+    /// <summary>What the study assumes, sentence by sentence.</summary>
     public IReadOnlyList<Analysis.Result.AssumptionRow> Assumptions { get; init; } = [];
 
-    /// <inheritdoc cref="Scenario.ChangesOnlyRules"/>
+    /// <summary>Whether the release changes consensus rules but no execution result.</summary>
     public bool ChangesOnlyRules { get; init; }
 
-    /// <inheritdoc cref="Scenario.TestsLiveness"/>
+    /// <summary>Whether the rollout has a phase or late operators, in any set or variant.</summary>
     public bool TestsLiveness { get; init; }
 
-    /// <inheritdoc cref="Scenario.StudyDecides"/>
+    /// <summary>The default primary metrics without a runbook; null for the usual ones.</summary>
     public IReadOnlyList<string>? Decides { get; init; }
 
-    /// <inheritdoc cref="Scenario.ArmMechanisms"/>
+    /// <summary>Each arm's strategy, and the options that decide which orders of upgrade events are safe.</summary>
     public IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
 
-    /// <inheritdoc cref="Scenario.EstimatedArms"/>
+    /// <summary>Indices of the arms whose divergence can be estimated from operator schedules alone.</summary>
     public IReadOnlyList<int> EstimatedArms { get; init; } = [];
 
-    /// <inheritdoc cref="Scenario.StudySource"/>
+    /// <summary>The study before expansion, for planning it again with other inputs.</summary>
     public StudySource? Source { get; init; }
 
-    /// <inheritdoc cref="Scenario.Joiners"/>
+    /// <summary>The distinct shares of joining nodes in the arms.</summary>
     public IReadOnlyList<Analysis.Result.JoinerShare> Joiners { get; init; } = [];
 
     /// <summary>The activation time, including the delay from restarts of consensus nodes.</summary>
     public SimTime ExpectedActivation { get; init; }
 
-    /// <inheritdoc cref="Scenario.OrderingArms"/>
+    /// <summary>The strategies of a study that enumerates event <c>orderings</c>; otherwise empty.</summary>
     public IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
 }
 
@@ -61,7 +61,7 @@ internal sealed record ExpandedStudy(
 internal sealed record StudySource(
     WrittenScenario Text, Profile Profile, PackedFiles Files, IReadOnlyList<WrittenSet> Sets);
 
-/// <summary>Rejects scenario keys that an <c>upgrade-study</c> would have to override or ignore.</summary>
+/// <summary>Rejects scenario keys that an <c>upgrade-study</c> would have to override or ignore. The study expands into ordinary keys, which are called derived. Sets, sweeps, conditions and assumptions are checked too, and so are study keys that exclude each other.</summary>
 internal static class StudyConflicts
 {
     private const string Advice = "remove it, or edit the output of 'flowsim plan FILE --expand'";
@@ -114,23 +114,24 @@ internal static class StudyConflicts
     /// <exception cref="ScenarioException">A key conflicts with the study.</exception>
     public static void Validate(YamlMapping scenario)
     {
-        Validate(scenario, DerivedKeys.Contains, key => $"'upgrade-study' derives '{key}'; {Advice}");
-        Validate(scenario, UnsupportedKeys.Contains, key => "'upgrade-study' compares strategies by how often nodes "
+        RejectKeys(scenario, DerivedKeys.Contains, key => $"'upgrade-study' derives '{key}'; {Advice}");
+        RejectKeys(scenario, UnsupportedKeys.Contains, key => "'upgrade-study' compares strategies by how often nodes "
             + $"diverge, and does not support '{key}'; remove it, or move it to a separate scenario");
-        Validate(scenario.Find("epoch"), key => key is not "target-view-time", key => "'upgrade-study' fits the epochs "
-            + $"to the rollout, and takes only 'target-view-time' here, not '{key}'; {Advice}");
+        RejectKeys(scenario.Find("epoch"), key => key is not "target-view-time", key => "'upgrade-study' fits the "
+            + $"epochs to the rollout, and takes only 'target-view-time' here, not '{key}'; {Advice}");
         RejectDerivedProtocol(scenario.Find("protocol"));
-        Validate(scenario.Find(DivergenceWindowFormat.Key.Key), _ => true,
+        RejectKeys(scenario.Find(DivergenceWindowFormat.Key.Key), isRefused: _ => true,
             _ => "'upgrade-study' derives the window's last height; write only the period, such as 0s..10m");
         ValidateBehaviours(scenario);
         if (RareCauseFormat.Key.IsSetIn(scenario.Find(StudyFormat.Key.Key)))
-            Validate(scenario,
-                PairedKeys.Contains, key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
+            RejectKeys(scenario, PairedKeys.Contains,
+                key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
                 + "screens are not a random sample; remove one of the two");
         foreach (YamlMapping set in scenario.Find("sets")?.Each.OfType<YamlMapping>() ?? []) ValidateInSet(set);
         foreach ((YamlEntry entry, InputPath input) in SweepFactors.In(scenario))
         {
             if (input.Root == ModelFormat.Epoch) throw entry.Key.At.Error(OneSchedule(entry.Key.Text));
+            // A factor that can be swept must obey the rules for a set that writes its key.
             if (input.Refusal is null) ValidateInSet(input.Put(Yaml.Mapping(), entry.Key));
         }
 
@@ -140,7 +141,7 @@ internal static class StudyConflicts
         foreach (YamlNode assumption in scenario.Find("assumed")?.Each ?? [])
         {
             foreach (YamlNode variant in (assumption as YamlMapping)?.Find("instead")?.Each ?? [])
-                Validate(variant is YamlMapping keys ? WithEditedLists(keys) : variant,
+                RejectKeys(variant is YamlMapping keys ? WithEditedLists(keys) : variant,
                     key => key is "nodes" or "epoch" or "protocol" or "upgrade",
                     key => $"'upgrade-study' derives its plan from '{key}', so an assumption cannot vary it; write a "
                         + "second scenario");
@@ -151,9 +152,9 @@ internal static class StudyConflicts
     public static void ValidateInCondition(YamlMapping condition)
     {
         condition = WithEditedLists(condition);
-        Validate(condition, key => key is "nodes" or "epoch", key => "'upgrade-study' derives one plan for all "
+        RejectKeys(condition, key => key is "nodes" or "epoch", key => "'upgrade-study' derives one plan for all "
             + $"conditions from '{key}', so a condition cannot vary it; write a second scenario");
-        Validate(condition, key => key is "upgrade",
+        RejectKeys(condition, key => key is "upgrade",
             key => $"'upgrade-study' derives '{key}'; in a condition, write what differs under 'upgrade-study'");
         RejectDerivedProtocol(condition.Find("protocol"));
     }
@@ -163,18 +164,20 @@ internal static class StudyConflicts
     /// </summary>
     public static void ValidateOverrides(IEnumerable<WrittenSet> sets)
     {
-        if (sets.FirstOrDefault(set => set.Study is not null) is not { Study.At: var at } first) return;
+        if (sets.FirstOrDefault(set => set.Study is not null) is not { } offender) return;
         YamlScalar? factor =
-            first.Levels.FirstOrDefault(level => InputList.FindByName(level.Key.Text)!.BelongsToStudy)?.Key;
-        InputPath? meant = factor is not null ? InputList.FindByName(factor.Text)
+            offender.Levels.FirstOrDefault(level => InputList.FindByName(level.Key.Text)!.BelongsToStudy)?.Key;
+        InputPath? studyInput = factor is not null ? InputList.FindByName(factor.Text)
             : InputList.All.FirstOrDefault(
-                input => input.BelongsToStudy && input.WrittenIn(first.Sections) is YamlScalar);
-        string? samePath = meant?.Path.Replace(StudyFormat.Key.Key, OverrideLayer.Upgrade.Key);
+                input => input.BelongsToStudy && input.WrittenIn(offender.Sections) is YamlScalar);
+        // The user may have meant the same input of the scenario's scripted 'upgrade'.
+        string? samePath = studyInput?.Path.Replace(StudyFormat.Key.Key, OverrideLayer.Upgrade.Key);
         InputPath? scripted = InputList.All
-            .FirstOrDefault(input => input.IsScripted && (input.Field == meant?.Field || input.Path == samePath));
-        throw (factor?.At ?? at).Error((factor is null ? "a set overrides keys" : $"'{factor.Text}' is a factor")
-            + " of an 'upgrade-study', and this scenario has none; "
-            + (scripted is null ? WithoutStudy : $"for its 'upgrade', write '{scripted.Path}'"));
+            .FirstOrDefault(input => input.IsScripted && (input.Field == studyInput?.Field || input.Path == samePath));
+        string subject = factor is null ? "a set overrides keys" : $"'{factor.Text}' is a factor";
+        string advice = scripted is null ? WithoutStudy : $"for its 'upgrade', write '{scripted.Path}'";
+        SourcePosition at = factor?.At ?? offender.Study!.At;
+        throw at.Error($"{subject} of an 'upgrade-study', and this scenario has none; {advice}");
     }
 
     /// <summary>Rejects the <c>upgrade-study</c> keys that conditions and assumptions may not override.</summary>
@@ -185,7 +188,7 @@ internal static class StudyConflicts
             if (scenario.Study is null)
                 throw variant.Study!.At.Error($"'{variant.Name.Text}' overrides keys of an 'upgrade-study', and this "
                     + "scenario has none; " + WithoutStudy);
-            Validate(variant.Study,
+            RejectKeys(variant.Study,
                 key => FindStudyField(key) is { SharedBecause: not null } or { OnlyInSets: not null },
                 key => $"'{key}' cannot differ between conditions or assumptions, which all have the same arms, seeds "
                     + "and schedule; write it in the scenario's 'upgrade-study'");
@@ -200,7 +203,7 @@ internal static class StudyConflicts
                 + "like-execution' beside 'max-version'");
     }
 
-    /// <summary>Rejects a control under a strategy that activates the release even if no node has it.</summary>
+    /// <summary>Rejects <c>never: 100%</c> under any strategy but <c>rolling</c>, as those activate the release even if no node has it.</summary>
     public static void RejectActivatedControl(WrittenStudy study)
     {
         if (study.Rollout.Never == StudyFormat.Everything
@@ -240,25 +243,25 @@ internal static class StudyConflicts
     private static void ValidateInSet(YamlMapping set)
     {
         set = WithEditedLists(set);
-        Validate(set, DerivedKeys.Contains,
+        RejectKeys(set, DerivedKeys.Contains,
             key => $"'upgrade-study' derives '{key}'; in a set, write what differs under 'upgrade-study'");
-        Validate(set, key => key is "epoch", OneSchedule);
+        RejectKeys(set, key => key is "epoch", OneSchedule);
         ValidateCounts(set);
         ValidateBehaviours(set);
         RejectDerivedProtocol(set.Find("protocol"));
-        Validate(set.Find(StudyFormat.InSet.Key), key => FindStudyField(key)?.SharedBecause is not null,
+        RejectKeys(set.Find(StudyFormat.InSet.Key), key => FindStudyField(key)?.SharedBecause is not null,
             key => $"'{key}' cannot differ between sets, as {FindStudyField(key)!.SharedBecause}; write it in the "
                 + "scenario's 'upgrade-study'");
     }
 
     private static Field? FindStudyField(string key) => InputList.FindByName($"{StudyFormat.Key.Key}.{key}")?.Field;
 
-    private static void ValidateBehaviours(YamlMapping keys) => Validate(keys.Find("pipeline"),
+    private static void ValidateBehaviours(YamlMapping keys) => RejectKeys(keys.Find("pipeline"),
         key => key is "behaviours",
         _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "
             + "share of chunks under 'change'");
 
-    private static void ValidateCounts(YamlNode? section) => Validate(section, IsCount, CommitteeFormat.NotInStudy);
+    private static void ValidateCounts(YamlNode? section) => RejectKeys(section, IsCount, CommitteeFormat.NotInStudy);
 
     private static bool IsCount(string key) => CountKey.All.Any(count => Suggestions.IsSame(count.Key, key));
 
@@ -266,14 +269,17 @@ internal static class StudyConflicts
         + "which share one activation time and height; write 'epoch: { target-view-time: … }' under the scenario, "
         + "and a second scenario for another value";
 
-    private static void RejectDerivedProtocol(YamlNode? section) => Validate(section,
+    private static void RejectDerivedProtocol(YamlNode? section) => RejectKeys(section,
         key => DerivedProtocolKeys.Any(derived => Suggestions.IsSame(derived, key)),
         key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}");
 
-    private static void Validate(YamlNode? section, Func<string, bool> isRefused, Func<string, string> messageFor)
+    /// <summary>Throws at the first refused key of a section, unless its value is empty.</summary>
+    private static void RejectKeys(YamlNode? section, Func<string, bool> isRefused, Func<string, string> messageFor)
     {
-        if ((section as YamlMapping)?.Entries.FirstOrDefault(entry =>
-            isRefused(entry.Key.Text) && !entry.Value.SaysNothing) is { Key: var key })
-            throw key.At.Error(messageFor(key.Text));
+        foreach (YamlEntry entry in (section as YamlMapping)?.Entries ?? [])
+        {
+            if (isRefused(entry.Key.Text) && !entry.Value.SaysNothing)
+                throw entry.Key.At.Error(messageFor(entry.Key.Text));
+        }
     }
 }

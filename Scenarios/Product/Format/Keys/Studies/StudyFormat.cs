@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>upgrade-study</c> section.</summary>
+/// <summary>The <c>upgrade-study</c> section: a short description of a release and its rollout, which the planner expands into ordinary keys for each strategy. Nested keys are declared before the section that holds them, and <see cref="Key"/> lists all of them.</summary>
 internal static class StudyFormat
 {
     public const long Everything = 1_000_000;
@@ -21,7 +21,7 @@ internal static class StudyFormat
             new ListShape<YamlScalar>("a list of at least one strategy", Scalars.Placed(Scalars.OneOf("a strategy",
                 [.. StrategySetup.All.Select(setup => setup.Name)])), 1, 100), (names, _) => SetupsOf(names)),
         "The strategies to compare; each gets its own governance, images and rollout. A spork stops all nodes "
-            + "at the time when the others are planned to activate.", "[hcu, protocol-version, rolling]")
+            + "at the time when the others are planned to activate.", usual: "[hcu, protocol-version, rolling]")
     {
         Alias = "strategies",
         AppliesToOrderings = true,
@@ -31,36 +31,29 @@ internal static class StudyFormat
 
     internal static readonly Field<long> Changed = new("chunks-affected", Applies.WithExecutingRoles,
         ShareFormat.OfChunks,
-        "Share of chunks whose result the new rules change.", "1%")
+        "Share of chunks whose result the new rules change.", usual: "1%")
     {
         Label = "Chunks affected",
         Stops = ShareFormat.Stops,
-        Range = new("chunks-affected", "the share of affected chunks", 10, Order: 1),
+        Range = new("chunks-affected", "the share of affected chunks", Factor: 10, Order: 1),
         Synonyms = ["sensitivity", "sensitivities", "chance"],
     };
 
     private static readonly Field<StudyBug?> Bug = new("bug", Applies.InExecutingImage,
-        OrNone("{ chunks-affected: 0.3% }", StudyBugFormat.Section), "A bug in the release.", "none")
+        OrNone("{ chunks-affected: 0.3% }", StudyBugFormat.Section), "A bug in the release.", usual: "none")
     { NoEstimateIf = bug => bug is not null };
 
     private static readonly Field<bool> Release = new("release", Applies.UnderBeacons,
         Choices.Define("a kind of release", [("minor", false), ("patch", true)]),
-        "Which part of the version rises. Only 'max-version: exact' keeps a patch release from old blocks.", "minor")
+        "Which part of the version rises. Only 'max-version: exact' keeps a patch release from old blocks.",
+        usual: "minor")
     { AppliesToOrderings = true };
 
     private static readonly Field<StudyChange> Change = new("change", Applies.Always,
         new Section<StudyChange>("the change",
         [Changed, ImageFormat.SystemChunk, ReplayLog.Key, DifferenceFormat.Key, Release, Bug, .. ReleaseCosts.Keys,
             ReleaseRules.Key],
-        at => new StudyChange(at.Or(Changed, DefaultShare(at)), at.Or(Bug, null))
-        {
-            Rules = ReleaseRules.Read(at),
-            Costs = ReleaseCosts.Of(at),
-            Difference = at.Or(DifferenceFormat.Key, default),
-            IsPatch = at.Or(Release, false),
-            Log = at.Has(ReplayLog.Key) ? at.Placed(ReplayLog.Key) : null,
-            ChangesSystemChunk = at.Or(ImageFormat.SystemChunk, false),
-        })
+        ReadChange)
         { Advice = KeyHints.Empty },
         "What the release changes. With 'switches' or 'flags', 'chunks-affected' defaults to 0%, and 'strategies' to "
             + "rolling.")
@@ -69,20 +62,20 @@ internal static class StudyFormat
     private static readonly Field[] RestoreKeys =
     [
         new Field<SimDuration>("every", Applies.Always, RestoreFormat.Interval,
-            "Mean time between two restores of one node.", "1h")
+            "Mean time between two restores of one node.", usual: "1h")
         {
             Alias = "restores-every",
             Label = "Restore every",
             Stops = Intervals,
-            Range = new("restore-rate", "the restore rate", 10, Order: 2, RangeKind.Rate),
+            Range = new("restore-rate", "the restore rate", Factor: 10, Order: 2, RangeKind.Rate),
             CompressedAs = "the time between restores",
         },
         new Field<(SimDuration, SimDuration)>("backup-age", Applies.Always, RestoreFormat.Ages,
-            "Age of the backup, uniformly distributed over the range.", "1m..6m")
+            "Age of the backup, uniformly distributed over the range.", usual: "1m..6m")
         {
             Label = "Backup age",
             Stops = $"10s 30s {Times}",
-            Range = new("backup-age", "the backup age", 10, Order: 3, RangeKind.BackupAge),
+            Range = new("backup-age", "the backup age", Factor: 10, Order: 3, RangeKind.BackupAge),
             CompressedAs = "the oldest backup's age",
         },
     ];
@@ -91,19 +84,19 @@ internal static class StudyFormat
         OrNone("{ every: 1h, backup-age: 1m..6m }",
         new Section<YamlMapping?>("the restores of a study", RestoreKeys, RestoresOf)),
         "Execution, verification and access nodes are restored from backups at random times, and keep their image.",
-        "none");
+        usual: "none");
 
     private static readonly Field<long> JoinerShare = new("share", Applies.Always, ShareFormat.Share,
-        "Share of each role's nodes that join during the run, at most 50%; at least one node per role.", "10%")
+        "Share of each role's nodes that join during the run, at most 50%; at least one node per role.", usual: "10%")
     {
         Label = "Joining nodes",
         Stops = "none 5..50/5%",
-        Range = new("joiners", "the number of joiners", 2, Order: 6, RangeKind.Joiners),
+        Range = new("joiners", "the number of joiners", Factor: 2, Order: 6, RangeKind.Joiners),
     };
 
     private static readonly Field<long> OnOldImage = new("on-old-image", Applies.Always, ShareFormat.Share,
-        "Probability that a joiner arrives with the old image.", "50%")
-    { Range = new("joiner-image", "the joiners' image", 1, Order: 7, RangeKind.Images) };
+        "Probability that a joiner arrives with the old image.", usual: "50%")
+    { Range = new("joiner-image", "the joiners' image", Factor: 1, Order: 7, RangeKind.Images) };
 
     private static readonly ScalarShape<SimDuration> Period =
         Scalars.Duration(Second, SimDuration.FromSeconds(360 * 86_400));
@@ -121,22 +114,22 @@ internal static class StudyFormat
     private static readonly Field<StudyJoiners?> Joiners = new("joiners", Applies.Always,
         OrNone("{ share: 10%, on-old-image: 50% }",
         new Section<StudyJoiners?>("the joiners of a study", [JoinerShare, OnOldImage, JoinBefore], JoinersOf)),
-        "Nodes that bootstrap from a snapshot: half before the rollout, half after activation.", "none");
+        "Nodes that bootstrap from a snapshot: half before the rollout, half after activation.", usual: "none");
 
     private static readonly Field[] OperatorKeys =
     [
         new Field<Quantiles>("downtime", Applies.WithDowntime, Distributions.OfLongDurations,
-            "How long a node is offline for an upgrade, restart or restore.", "10s")
+            "How long a node is offline for an upgrade, restart or restore.", usual: "10s")
         {
             Label = "Node downtime",
-            Range = new("downtime", "the downtime", 3, Order: 8),
+            Range = new("downtime", "the downtime", Factor: 3, Order: 8),
             CompressedDownTo = SimDuration.FromSeconds(10),
         },
         new Field<Quantiles>("swap-delay", Applies.WithSwaps, Distributions.OfLongDurations,
-            "From the exit of a node that is too old to its start with the new image.", "20s")
+            "From the exit of a node that is too old to its start with the new image.", usual: "20s")
         {
             Label = "Swap delay",
-            Range = new("swap-delay", "the swap delay", 3, Order: 9),
+            Range = new("swap-delay", "the swap delay", Factor: 3, Order: 9),
             CompressedDownTo = SimDuration.FromSeconds(20),
         },
     ];
@@ -153,7 +146,7 @@ internal static class StudyFormat
         Choices.Define("a stop", [("at-activation", false), ("one-block-later", true)]),
         "Under protocol-version and when-ready. at-activation: the old image stops before the first block of the new "
             + "version. one-block-later: it can still execute that block, under the old rules, like a flow-go build "
-            + "that can create the version but not decode it.", "at-activation")
+            + "that can create the version but not decode it.", usual: "at-activation")
     { AppliesToOrderings = true };
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", Applies.Always,
@@ -180,6 +173,16 @@ internal static class StudyFormat
             + "'observe', 'joiners.before' and 'orderings'. A set's own keys take precedence, unless "
             + "'overrides-sets' is true.");
 
+    private static StudyChange ReadChange(SectionReader at) => new(at.Or(Changed, DefaultShare(at)), at.Or(Bug, null))
+    {
+        Rules = ReleaseRules.Read(at),
+        Costs = ReleaseCosts.Of(at),
+        Difference = at.Or(DifferenceFormat.Key, default),
+        IsPatch = at.Or(Release, false),
+        Log = at.Has(ReplayLog.Key) ? at.Placed(ReplayLog.Key) : null,
+        ChangesSystemChunk = at.Or(ImageFormat.SystemChunk, false),
+    };
+
     /// <summary>A release with consensus rules, switches or flags changes no chunks by default.</summary>
     private static long DefaultShare(SectionReader change) =>
         ReleaseRules.Read(change) is not null || ReleaseCosts.SwitchKeys.Any(change.Has) ? 0 : Percent;
@@ -195,15 +198,17 @@ internal static class StudyFormat
     {
         YamlMapping empty = new(at.At, []);
         YamlMapping operators = WithDefaults(at.Or(Operators, empty), OperatorKeys);
-        OperatorFormat.Section.Read(operators);
+        OperatorFormat.Section.Read(operators); // Only validates; the expansion copies the YAML.
         StudyChange change = at.Or(Change, Change.Read(empty));
+        // Readers of these keys take a missing share for the declared default, 1%, so write a share of 0 explicitly.
+        YamlMapping keys = at.Only(Key.Shape.Fields);
+        if (change.ChunksAffected == 0) keys = keys.Put(Yaml.At(at.At, "0%"), Change.Key, Changed.Key);
         return ReleaseRules.Checked(new WrittenStudy(at.At,
             at.Or(Strategies, DefaultStrategiesFor(change)),
             change, at.Or(StudyRolloutFormat.Key, StudyRolloutFormat.Key.Read(empty)),
             at.Or(RestartFormat.InStudy, null), at.Or(Restores, null), at.Or(Joiners, null), operators)
         {
-            Keys = Yaml.Mapping((Key.Key, change.ChunksAffected > 0 ? at.Only(Key.Shape.Fields)
-                : at.Only(Key.Shape.Fields).Put(Yaml.At(at.At, "0%"), Change.Key, Changed.Key))),
+            Keys = Yaml.Mapping((Key.Key, keys)),
             RareCause = at.Or(RareCauseFormat.Key, null!),
             Orderings = at.Or(OrderingFormat.Key, null!),
             Observe = at.Has(Observe) ? at.Get(Observe) : null,
@@ -224,10 +229,10 @@ internal static class StudyFormat
     internal static EitherShape<T?> OrNone<T>(string example, Section<T?> section, Func<string, string?>? meant = null)
     {
         string expected = $"a mapping such as {example}, or 'none'";
-        return new EitherShape<T?>(expected, new MappedShape<string, T?>(
-            Scalars.OneOf("a mapping", ["none"],
-                meant: text => meant?.Invoke(text) ?? $"write for instance {example}, or 'none'"),
-            (_, _) => default), null, section);
+        ScalarShape<string> none = Scalars.OneOf("a mapping", ["none"],
+            meant: text => meant?.Invoke(text) ?? $"write for instance {example}, or 'none'");
+        return new EitherShape<T?>(
+            expected, scalar: new MappedShape<string, T?>(none, (_, _) => default), list: null, mapping: section);
     }
 
     private static List<StrategySetup> SetupsOf(IReadOnlyList<YamlScalar> names)
@@ -246,7 +251,7 @@ internal static class StudyFormat
     private static YamlMapping RestoresOf(SectionReader at)
     {
         YamlMapping restores = WithDefaults(at.Only(RestoreKeys), RestoreKeys);
-        RestoreFormat.Section.Read(restores);
+        RestoreFormat.Section.Read(restores); // Only validates.
         return restores;
     }
 
@@ -256,13 +261,14 @@ internal static class StudyFormat
         {
             Before = at.Node(JoinBefore) is { } before ? (at.Get(JoinBefore), before.At) : null,
         };
-        return joiners.Share > 50 * Percent
-            ? throw at.Error("joiners count among 'nodes', and the others must run the network until they arrive; "
-                + "write at most 50%", JoinerShare)
-            : joiners.Share > 0 ? joiners : null;
+        if (joiners.Share > 50 * Percent)
+            throw at.Error("joiners count among 'nodes', and the others must run the network until they arrive; "
+                + "write at most 50%", JoinerShare);
+        return joiners.Share > 0 ? joiners : null;
     }
 
+    /// <summary>A section in which each omitted key is written out with its declared default.</summary>
     private static YamlMapping WithDefaults(YamlMapping written, Field[] keys) =>
-        keys.Aggregate(written, (all, field) =>
-            all.With(field.Key, all.Find(field.Key) ?? new YamlScalar(written.At, field.Default!, false)));
+        keys.Aggregate(written, (filled, field) => filled.With(field.Key,
+            filled.Find(field.Key) ?? new YamlScalar(written.At, field.Default!, IsQuoted: false)));
 }

@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>rollout</c> of an upgrade study.</summary>
+/// <summary>The <c>rollout</c> of an upgrade study: the waves in which nodes get the new image before activation.</summary>
 internal static class StudyRolloutFormat
 {
     private const string Times = StudyFormat.Times;
@@ -12,7 +12,7 @@ internal static class StudyRolloutFormat
 
     private static readonly Field<WrittenWaves> Waves = new("waves", Applies.WithOwnWaves, StudyWaveFormat.Shape,
         "The share of each role that each wave adds, or a number of equal waves. one-by-one: each execution node has "
-            + "its own wave, and the other roles have the default waves in the same period.", "[25%, 40%, rest]")
+            + "its own wave, and the other roles have the default waves in the same period.", usual: "[25%, 40%, rest]")
     { Alias = "waves", Label = "Waves", Stops = "" };
 
     private static readonly Field<SimDuration> Over = new("over", Applies.WithTimedWaves,
@@ -24,15 +24,15 @@ internal static class StudyRolloutFormat
 
     private static readonly Field<string> Across = new("across", Applies.Always,
         Scalars.OneOf("an event", [Switchover, "none"]),
-        "epoch-switchover: an epoch ends halfway through the rollout.", "none");
+        "epoch-switchover: an epoch ends halfway through the rollout.", usual: "none");
 
     private static readonly Field<long> MaxOffline = new("max-offline", Applies.WithWaves, ShareFormat.Share,
         "Share of a role's weight that the rollout takes offline at a time; at least one node. Writing it also changes "
-            + "the default of 'wait-for'.", "25%");
+            + "the default of 'wait-for'.", usual: "25%");
 
     private static readonly Field<long> Never = new("never", Applies.WithWaves, ShareFormat.Share,
         "Probability that a node misses its wave and still runs the old image at activation. Under rolling, 100% "
-            + "gives a control that does not upgrade.", "0%")
+            + "gives a control that does not upgrade.", usual: "0%")
     { Alias = "never", Label = "Missed-wave share", Stops = "0..4/1% 5..50/5%" };
 
     private static readonly Field<SimDuration> Staged = new("staged", Applies.Always,
@@ -44,7 +44,7 @@ internal static class StudyRolloutFormat
         Alias = "staged",
         Label = "Staged for",
         Stops = $"0s 10s 30s {Times}",
-        Range = new("staging", "the staging time", 10, Order: 4, RangeKind.Staging),
+        Range = new("staging", "the staging time", Factor: 10, Order: 4, RangeKind.Staging),
         CompressedAs = "the staging time",
         Synonyms = ["lead", "stage", "staging"],
     };
@@ -56,14 +56,14 @@ internal static class StudyRolloutFormat
             ("committed", RolloutPhase.Committed),
         ]),
         "The phase of the epoch in which the first wave starts. It is stretched to hold the waves and the activation, "
-            + "and the run continues until the next epoch is due.", Field.None)
+            + "and the run continues until the next epoch is due.", usual: Field.None)
     { Alias = "phase", Label = "Epoch phase", Stops = "none staking dkg committed", Synonyms = ["during"] };
 
     private static readonly Field<SimDuration> Soak = new("soak", Applies.WithWaves,
         Scalars.Duration(SimDuration.Zero, Month),
         "Soak time: the pause after every wave, including the last. With 'wait-for: caught-up', it begins when the "
             + "wave's nodes have caught up. It lengthens the rollout. With 'waves: one-by-one', roles whose waves "
-            + "run alongside have none.", "0s")
+            + "run alongside have none.", usual: "0s")
     {
         Alias = "soak",
         Label = "Soak time",
@@ -76,10 +76,11 @@ internal static class StudyRolloutFormat
 
     private static readonly Field<IReadOnlyList<long>> Together = new("together", Applies.WithOneByOne,
         new EitherShape<IReadOnlyList<long>>("a number of nodes such as 2, or a list such as [1, 2]",
-            new MappedShape<long, IReadOnlyList<long>>(WaveSize, (size, _) => [size]),
-            new ListShape<long>("a list of numbers of nodes", WaveSize, 1, 100), null),
+            scalar: new MappedShape<long, IReadOnlyList<long>>(WaveSize, (size, _) => [size]),
+            list: new ListShape<long>("a list of numbers of nodes", WaveSize, 1, 100), mapping: null),
         "With 'waves: one-by-one': how many execution nodes restart together in the first wave, as if one operator "
-            + "upgraded them at once. A list gives the first waves, so [1, 2] puts two nodes into the second.", "1")
+            + "upgraded them at once. A list gives the first waves, so [1, 2] puts two nodes into the second.",
+        usual: "1")
     { Alias = "together", Label = "Upgraded together", Stops = "1 2" };
 
     private static readonly Field<VerifierOrder> Order = new("order", Applies.WithVerifierWaves,
@@ -89,7 +90,7 @@ internal static class StudyRolloutFormat
             ("verifiers-last", VerifierOrder.Last),
         ]),
         "With 'waves: one-by-one': whether the verification nodes' waves run alongside those of the execution nodes, "
-            + "end before the first, or begin after the last.", "alongside")
+            + "end before the first, or begin after the last.", usual: "alongside")
     { Alias = "order", Label = "Order of roles", Stops = "alongside verifiers-first verifiers-last" };
 
     public static readonly Field<StudyRollout> Key = new("rollout", Applies.Always,
@@ -114,15 +115,19 @@ internal static class StudyRolloutFormat
         if (waves.IsOneByOne && canary is not null)
             throw at.Error("with 'waves: one-by-one' every execution node is a canary, and 'soak' and 'gate' follow "
                 + "each; remove 'canary', or in a set write 'canary: none'", CanaryFormat.Key, Waves);
-        RolloutGate? gate = at.Or(GateFormat.InStudy, canary is null ? null : RolloutGate.Shared);
+        RolloutGate? defaultGate = canary is null ? null : RolloutGate.Shared;
+        RolloutGate? gate = at.Or(GateFormat.InStudy, defaultGate);
         return new StudyRollout(waves.Due,
-            at.Node(Over) is { } over ? (at.Get(Over), over.At) : null, crosses,
-            at.Has(MaxOffline) ? at.Get(MaxOffline) : null, at.Or(Never, 0))
+            Over: at.Node(Over) is { } over ? (at.Get(Over), over.At) : null,
+            CrossesSwitchover: crosses,
+            MaxOffline: at.Has(MaxOffline) ? at.Get(MaxOffline) : null,
+            Never: at.Or(Never, 0))
         {
             Staged = at.Or(Staged, SimDuration.Zero) > SimDuration.Zero ? at.Get(Staged) : null,
             Canary = canary,
             IsOneByOne = waves.IsOneByOne,
             Soak = at.Or(Soak, SimDuration.Zero),
+            // In a study, a failed gate stops the waves of all roles.
             Gate = gate == RolloutGate.Health ? RolloutGate.Shared : gate,
             Together = at.Node(Together) is { } sizes ? (at.Get(Together), sizes.At) : null,
             Order = at.Or(Order, VerifierOrder.Alongside),

@@ -23,10 +23,7 @@ internal static class StudyWaveFormat
     private const string Expected = $"a list such as [25%, 40%, rest], a number of waves, or {OneByOne}";
 
     /// <summary>One wave's share; null for <c>rest</c>.</summary>
-    private static readonly ScalarShape<long?> Wave = new("a share such as 25%, or 'rest'",
-        text => Suggestions.Same(text, ["rest"]) is not null ? null
-            : text.Any(char.IsDigit) ? ShareFormat.Share.Parse(text)
-            : throw new FormatException($"'{text}' is not a wave; write a share such as 25%, or 'rest'"),
+    private static readonly ScalarShape<long?> Wave = new("a share such as 25%, or 'rest'", ParseWave,
         () => new JsonObject
         {
             ["anyOf"] = new JsonArray(
@@ -36,19 +33,31 @@ internal static class StudyWaveFormat
     private static readonly MappedShape<IReadOnlyList<long?>, WrittenWaves> List =
         new(new ListShape<long?>(Expected, Wave, 1, Max), (waves, node) => new WrittenWaves(Cumulative(waves, node)));
 
-    public static readonly YamlShape<WrittenWaves> Shape = new EitherShape<WrittenWaves>(Expected,
-        new MappedShape<string, WrittenWaves>(new ScalarShape<string>(Expected, text => text, () => new JsonObject
-        {
-            ["anyOf"] = new JsonArray(
-                Scalars.Whole(1, Max).Schema(isPartial: false), new JsonObject { ["const"] = OneByOne }),
-        }.Also(Wave.Schema(isPartial: false)).Also(".+,.+")), Unbracketed), List, null);
+    private static readonly ScalarShape<string> ShortForm = new(Expected, text => text, () => new JsonObject
+    {
+        ["anyOf"] = new JsonArray(
+            Scalars.Whole(1, Max).Schema(isPartial: false), new JsonObject { ["const"] = OneByOne }),
+    }.Also(Wave.Schema(isPartial: false)).Also(".+,.+"));
 
+    public static readonly YamlShape<WrittenWaves> Shape = new EitherShape<WrittenWaves>(Expected,
+        scalar: new MappedShape<string, WrittenWaves>(ShortForm, Unbracketed), list: List, mapping: null);
+
+    private static long? ParseWave(string text)
+    {
+        if (Suggestions.Same(text, ["rest"]) is not null) return null;
+        return text.Any(char.IsDigit)
+            ? ShareFormat.Share.Parse(text)
+            : throw new FormatException($"'{text}' is not a wave; write a share such as 25%, or 'rest'");
+    }
+
+    /// <summary>Parses <c>one-by-one</c>, a list without brackets, or a number of equal waves.</summary>
     private static WrittenWaves Unbracketed(string text, YamlNode node)
     {
         if (Suggestions.IsSame(text, OneByOne)) return WrittenWaves.Default with { IsOneByOne = true };
         if (!text.Any(char.IsDigit) && !Suggestions.IsSame(text, "rest"))
             throw node.At.Error($"'{text}' names no waves; write {Expected}");
-        if (!Regex.IsMatch(text, @"^[0-9]+\z"))
+        bool isNumberOfWaves = Regex.IsMatch(text, @"^[0-9]+\z");
+        if (!isNumberOfWaves)
             return List.Read(new YamlList(node.At, [.. text.Split(',', StringSplitOptions.TrimEntries)
                 .Select(part => (YamlScalar)node with { Text = part })]));
         int count = (int)Scalars.Whole(1, Max).Read(node);

@@ -3,7 +3,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A bug's conditions as written.</summary>
+/// <summary>A bug's conditions as written: which nodes have it, with what probability, and whether it strikes only cold processes (recently started) or warm ones.</summary>
 /// <param name="Spec">The conditions without their nodes, which depend on the seed; null if there are none.</param>
 /// <param name="Selector">Selects the nodes that can have the bug; null for all.</param>
 /// <param name="Keys">The source YAML.</param>
@@ -15,7 +15,7 @@ internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenSelector
     /// <summary>The selected nodes in words; null for all nodes.</summary>
     public string? Nodes => Selector is null ? null : SelectorPhrase.Describe(Selector);
 
-    /// <summary>The conditions of several bugs in one phrase, which has each key once.</summary>
+    /// <summary>The conditions of several bugs in one phrase, such as " for 100 blocks after a start". Where the bugs differ, it lists the alternatives.</summary>
     public static string TextOf(IReadOnlyList<WrittenBugConditions> all)
     {
         string ages = Alternatives.Format(all.GroupBy(conditions => conditions.Spec?.When ?? ProcessAge.Any, AgeText));
@@ -23,11 +23,12 @@ internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenSelector
         string chances = Alternatives.Format(
             all.Select(conditions => conditions.Spec?.SharePerMillion ?? StudyFormat.Everything),
             Scalars.Percent.TextOf);
-        return (all.Any(conditions => conditions.Spec?.When is ProcessAge.Cold or ProcessAge.Warm) ? $" {ages}" : "")
-            + (all.Any(conditions => conditions.Selector is not null) ? $" on {nodes}" : "")
-            + (all.Any(conditions => conditions.Spec?.SharePerMillion is not null)
-                ? $", with a {chances} chance per node and chunk"
-                : "");
+        string text = "";
+        if (all.Any(conditions => conditions.Spec?.When is ProcessAge.Cold or ProcessAge.Warm)) text += $" {ages}";
+        if (all.Any(conditions => conditions.Selector is not null)) text += $" on {nodes}";
+        if (all.Any(conditions => conditions.Spec?.SharePerMillion is not null))
+            text += $", with a {chances} chance per node and chunk";
+        return text;
     }
 
     private static string AgeText(ProcessAge age, IEnumerable<WrittenBugConditions> same)
@@ -44,11 +45,11 @@ internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenSelector
     public string Verifiers(IReadOnlyList<NodeSpec> nodes)
     {
         NodeSpec[] all = [.. nodes.Where(node => node.Role == Role.Verification)];
+        // Verifiers keep no cache, so they are never warm.
         int selected = Spec?.When is ProcessAge.Warm ? 0 : all.Count(MayHave);
         if (selected == 0) return "verifiers do not share it";
-        return selected == all.Length && Selector is null or { IsDrawn: false, Region: null }
-            ? "verifiers share it"
-            : "some verifiers may share it";
+        bool isSameForEverySeed = Selector is null or { IsDrawn: false, Region: null };
+        return selected == all.Length && isSameForEverySeed ? "verifiers share it" : "some verifiers may share it";
     }
 
     private bool MayHave(NodeSpec node)
@@ -73,7 +74,7 @@ internal static class BugConditionFormat
             [("always", ProcessAge.Any), ("cold", ProcessAge.Cold), ("warm", ProcessAge.Warm)]),
         "cold: only within 'memory' blocks of a restart or join, in every role that executes. warm: only in older "
             + "processes, and never in verifiers, which keep no cache. The processes with which a run begins are old.",
-        "always")
+        usual: "always")
     { Alias = "bug-when", Label = "Bug strikes" };
 
     public static readonly Field<long> Memory = new("memory", Applies.Always, Scalars.Whole(1, LongestMemory),
@@ -83,12 +84,12 @@ internal static class BugConditionFormat
         Label = "Bug's memory [blocks]",
         Stops = "1 2 5 10 20 50 100 150 200 500 1000 2000",
         IsOnlyIfWritten = true,
-        Range = new("bug-memory", "the bug's memory", 10, Order: 11, RangeKind.Blocks),
+        Range = new("bug-memory", "the bug's memory", Factor: 10, Order: 11, RangeKind.Blocks),
     };
 
     private static readonly Field<long> Share = new("share", Applies.Always, ShareFormat.Probability,
         "The probability that a process computes the second outcome of an affected chunk, drawn per process and "
-            + "chunk.", "100%")
+            + "chunk.", usual: "100%")
     {
         Alias = "bug-share",
         Label = "Chance of the second outcome",
@@ -98,7 +99,7 @@ internal static class BugConditionFormat
 
     public static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Replaced,
         "The nodes that can have the bug, such as those with one platform or flag. A set's selector replaces the "
-            + "scenario's, unless it has only 'count' or 'share'.", "all nodes");
+            + "scenario's, unless it has only 'count' or 'share'.", usual: "all nodes");
 
     public static readonly Field[] Keys = [When, Memory, Share, OfKey];
 

@@ -3,13 +3,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A <c>drain</c> as written, and its value without the boundary.</summary>
+/// <summary>A <c>drain</c> as written, and as parsed. <see cref="DrainFormat.Find"/> adds its version boundary.</summary>
 internal sealed record WrittenDrain(YamlMapping Text, Drain Spec);
 
-/// <summary>
-/// The key <c>drain</c> of an <c>upgrade</c> or an <c>upgrade-study</c>: a procedure in which execution pauses at the
-/// height, verification nodes upgrade once the old blocks are sealed, and execution nodes upgrade last.
-/// </summary>
+/// <summary>The key <c>drain</c> of an <c>upgrade</c> or an <c>upgrade-study</c>: a procedure in which execution pauses at the upgrade height, verification nodes upgrade once the old blocks are sealed, and execution nodes upgrade last. Its hazards are operators' mistakes, which are off by default.</summary>
 internal static class DrainFormat
 {
     private static readonly SimDuration Longest = SimDuration.FromSeconds(12 * 3_600);
@@ -17,44 +14,45 @@ internal static class DrainFormat
     private static readonly Field<SimDuration> Window = new("window", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Longest),
         "Each verification node restarts at a random time within this period after the last old block is sealed. "
-            + "ASSUMPTION.", "1m");
+            + "ASSUMPTION.", usual: "1m");
 
     private static readonly Field<SimDuration> Deadline = new("deadline", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), Longest),
         "If nothing is sealed for this long while an execution node waits at the height, the window opens anyway. "
             + "This long after it opens, but at most 5 min so that no transactions expire, execution nodes upgrade "
             + "even if old verification nodes could halt sealing, and one consensus node restarts with emergency "
-            + "sealing. A longer 'grace' extends that wait.", "15m");
+            + "sealing. A longer 'grace' extends that wait.", usual: "15m");
 
     private static readonly Field<SimDuration> Grace = new("grace", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Longest),
         "This long after the window, execution nodes upgrade if too few verification nodes are old or offline to "
-            + "halt sealing.", "1m");
+            + "halt sealing.", usual: "1m");
 
     private static readonly Field<long> LostStops = new("lost-stops", Applies.Always, Scalars.Whole(0, 10_000),
         "Hazard: this many execution nodes restart after the version beacon, which erases their manual stop. Nobody "
             + "sets it again unless the boundary changes. They exit at the height, and return after the swap delay "
-            + "with the old image and --pause-execution.", "0");
+            + "with the old image and --pause-execution.", usual: "0");
 
     private static readonly Field<long> AutoUpgrades = new("auto-upgrades", Applies.Always, Scalars.Whole(0, 10_000),
         "Hazard: this many more lose the stop, and return with the new image. If one executes a block before its "
-            + "turn, one consensus node restarts with emergency sealing.", "0");
+            + "turn, one consensus node restarts with emergency sealing.", usual: "0");
 
     private static readonly Field<long> Absent = new("absent-verifiers", Applies.Always, Scalars.Whole(0, 10_000),
-        "Hazard: the operators of this many verification nodes are absent.", "0");
+        "Hazard: the operators of this many verification nodes are absent.", usual: "0");
 
     private static readonly Field<SimDuration> AbsentFor = new("absent-for", Applies.WithAbsentVerifiers,
-        Scalars.Duration(SimDuration.FromSeconds(1), Longest), "How late those operators are. ASSUMPTION.", "10m");
+        Scalars.Duration(SimDuration.FromSeconds(1), Longest), "How late those operators are. ASSUMPTION.",
+        usual: "10m");
 
     private static readonly Field<long> RestartsOnChange = new("restarts-on-change", Applies.Always,
         Scalars.Whole(0, 10_000),
         "Hazard, if 'governance' moves or deletes the boundary: this many execution nodes restart, one at a time, "
-            + "instead of getting the stop again. They then have none.", "0")
+            + "instead of getting the stop again. They then have none.", usual: "0")
     { OnlyInSets = NeverInStudy };
 
     private static readonly Field<long> MissedChanges = new("missed-changes", Applies.Always, Scalars.Whole(0, 10_000),
         "Hazard: the operators of this many more miss that change. If the node stops at the former height, they "
-            + "restart it after the swap delay, and send the stop again.", "0")
+            + "restart it after the swap delay, and send the stop again.", usual: "0")
     { OnlyInSets = NeverInStudy };
 
     /// <summary>Why a study takes none of <see cref="OfChanges"/>.</summary>
@@ -71,7 +69,7 @@ internal static class DrainFormat
         StudyFormat.OrNone("{ window: 1m }", new Section<WrittenDrain?>("a drain", Keys, Build)),
         "Under hcu: execution nodes stop executing at the height but stay up, verification nodes restart once the last "
             + "old block is sealed, and execution nodes upgrade last. Its times are never compressed. In a study it "
-            + "implies 'verifiers: by-operator', and replaces 'verifier-restarts'.", "none")
+            + "implies 'verifiers: by-operator', and replaces 'verifier-restarts'.", usual: "none")
     { NoEstimateIf = drain => drain is not null };
 
     /// <summary>The drain at the first boundary that governance sets; null without a drain.</summary>
@@ -98,7 +96,8 @@ internal static class DrainFormat
     private static WrittenDrain Build(SectionReader at)
     {
         T OrDefault<T>(Field<T> key) => at.Has(key) ? at.Get(key) : key.Read(Yaml.Word(key.Default!));
-        return new WrittenDrain(at.Only(Keys).With(Window.Key, at.Node(Window) ?? Yaml.At(at.At, Window.Default)),
+        YamlMapping written = at.Only(Keys).With(Window.Key, at.Node(Window) ?? Yaml.At(at.At, Window.Default));
+        return new WrittenDrain(written,
             new Drain(OrDefault(Window), OrDefault(Deadline), OrDefault(Grace))
             {
                 LostStops = (int)OrDefault(LostStops),

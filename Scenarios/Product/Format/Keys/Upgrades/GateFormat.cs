@@ -4,7 +4,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A rollout's gate.</summary>
+/// <summary>A rollout's gate: the check after each wave, whose failure stops the rollout.</summary>
 /// <param name="Word">Its value in a scenario.</param>
 /// <param name="IsShared">Whether a failure also ends the image's other rollouts with a shared gate.</param>
 internal sealed record RolloutGate(string Word, GateCheck Check, bool IsShared)
@@ -42,7 +42,7 @@ internal static class GateFormat
         + "starts in any role. exit: an upgraded node has exited or stayed offline. true: also if it signed a "
         + "different result than others or reported a chunk fault, or sealing lags. This misses a node whose events "
         + "diverge while it catches up. own-result: also if an upgraded execution node's own result differs from the "
-        + "seal. With a 'canary', the default is true.", Field.None)
+        + "seal. With a 'canary', the default is true.", usual: Field.None)
     { Alias = "gate", Label = "Gate", Stops = "none exit true own-result", Synonyms = ["health-gate"] };
 
     private static string[] Words => [.. Named.Select(gate => gate.Word), Field.None];

@@ -19,22 +19,24 @@ internal sealed class ImageCosts
     private const string Expected =
         "a factor such as 1.5x, a duration such as 5ms, or one of {uniform}, {exponential}, {lognormal}";
 
+    /// <summary>A distribution, read as a change that ignores the scenario's time.</summary>
     private static readonly YamlShape<Func<Quantiles, Quantiles>> Replacement =
         new MappedShape<Quantiles, Func<Quantiles, Quantiles>>(Distributions.OfDurations,
             (quantiles, _) => _ => quantiles);
 
+    /// <summary>An image's cost, read as a function from the scenario's time to the image's.</summary>
     private static readonly YamlShape<Func<Quantiles, Quantiles>> Cost = new EitherShape<Func<Quantiles, Quantiles>>(
-        Expected, new MappedShape<string, Func<Quantiles, Quantiles>>(
+        Expected,
+        scalar: new MappedShape<string, Func<Quantiles, Quantiles>>(
             new ScalarShape<string>("a factor such as 1.5x, or a duration such as 5ms", text => text, ScalarSchema),
-            FromScalar), null, Replacement)
+            FromScalar),
+        list: null, mapping: Replacement)
     { Advice = node => node is YamlList ? Distributions.OfDurations.Advice?.Invoke(node) : null };
 
     private static readonly Field<Func<Quantiles, Quantiles>>[] Fields =
     [
         .. ProcessingFormat.Costs.Select(cost => new Field<Func<Quantiles, Quantiles>>(cost.Field.Key,
-            Applies.InImage(cost),
-            Cost,
-            $"Replaces or multiplies the scenario's '{cost.Field.Key}'.")),
+            Applies.InImage(cost), Cost, $"Replaces or multiplies the scenario's '{cost.Field.Key}'.")),
     ];
 
     public static readonly Section<ImageCosts> Section = new("the processing of an image", Fields,
@@ -52,8 +54,8 @@ internal sealed class ImageCosts
 
     private ImageCosts(SectionReader at)
     {
-        changes = [.. ProcessingFormat.Costs.Zip(Fields).Where(entry => at.Has(entry.Second))
-            .Select(entry => (entry.First, at.Get(entry.Second)))];
+        changes = [.. ProcessingFormat.Costs.Zip(Fields, (cost, field) => (cost, field))
+            .Where(entry => at.Has(entry.field)).Select(entry => (entry.cost, at.Get(entry.field)))];
         Written = at.Only(Fields);
     }
 
@@ -70,8 +72,12 @@ internal sealed class ImageCosts
             : null;
 
     /// <summary>Applies the image's overrides to the scenario's processing times.</summary>
-    public ProcessingSpec Over(ProcessingSpec original) => cache.GetValue(original, _ =>
-        changes.Aggregate(original, (spec, entry) => entry.Cost.With(spec, entry.Change(entry.Cost.In(spec)))));
+    public ProcessingSpec Over(ProcessingSpec original) => cache.GetValue(original, spec =>
+    {
+        foreach ((Setting<ProcessingSpec, Quantiles> cost, Func<Quantiles, Quantiles> change) in changes)
+            spec = cost.With(spec, change(cost.In(spec)));
+        return spec;
+    });
 
     /// <summary>Whether a value multiplies a time instead of replacing it.</summary>
     public static bool IsFactor(YamlNode value) => value is YamlScalar word && FactorIn(word.Text) is not null;
@@ -84,7 +90,8 @@ internal sealed class ImageCosts
             return original => original.Times(factor, Longest);
         }
 
-        if (Regex.IsMatch(text, @"^[+-]?[0-9.,]+ *%?\z") && !Replacement.Takes(node))
+        bool isBareNumberOrPercentage = Regex.IsMatch(text, @"^[+-]?[0-9.,]+ *%?\z");
+        if (isBareNumberOrPercentage && !Replacement.Takes(node))
             throw node.At.Error($"'{text}' is neither a factor nor a duration; write for instance 1.5x for 50% more "
                 + "time than the scenario's 'processing' has, or 5ms");
         return Replacement.Read(node);

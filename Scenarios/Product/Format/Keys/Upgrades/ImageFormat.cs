@@ -49,13 +49,14 @@ internal static class ImageFormat
     private const long LastVersion = 1_000_000;
 
     private static readonly Field<string> Name = new("name", Applies.Always, Scalars.Name, "Unique within the upgrade.",
-        true);
+        isRequired: true);
 
     private static readonly MappedShape<string, SemanticVersion> SoftwareVersion = new(Scalars.Text, (text, node) =>
         VersionIn(text) ?? throw node.At.Error($"'{text}' is not a version such as 0.42.1 or 0.42.1-rc.3"));
 
     private static readonly Field<SemanticVersion> Version = new("version", Applies.Always, SoftwareVersion,
-        "The image's semantic version; a leading v is allowed. It does not determine the image's behaviour.", true);
+        "The image's semantic version; a leading v is allowed. It does not determine the image's behaviour.",
+        isRequired: true);
 
     private static readonly Field<VersionSupport> Protocol = new("protocol-versions", Applies.Always,
         new MappedShape<IReadOnlyList<long>, VersionSupport>(
@@ -69,27 +70,25 @@ internal static class ImageFormat
         "The execution versions that the image supports, if governance sets one. Default [0, 0].");
 
     private static readonly Field<string> BehaviourName = new("name", Applies.Always, Scalars.Name,
-        "Behaviours with the same name deviate from the specified behaviour on the same chunks.", true);
+        "Behaviours with the same name deviate from the specified behaviour on the same chunks.", isRequired: true);
 
     private static readonly Field<double> Sensitivity = new("sensitivity", Applies.Always, Scalars.Real(0, 1),
-        "Probability that a chunk gets a different result: 0 never, 1 always.", true)
-    {
-        Synonyms = ["chunks-affected", "chance"],
-    };
+        "Probability that a chunk gets a different result: 0 never, 1 always.", isRequired: true)
+    { Synonyms = ["chunks-affected", "chance"] };
 
     internal static readonly Field<bool> SystemChunk = new("system-chunk", Applies.WithExecutingRoles, Scalars.Truth,
         "Whether the rules change every block's system chunk, as a new system transaction does. The share of affected "
-        + "chunks then applies to the others.", "false")
+        + "chunks then applies to the others.", usual: "false")
     { NoEstimateIf = isOn => isOn };
 
     internal static readonly Field<long> ForVersion = new("protocol-version", Applies.Always,
-        Scalars.Version(LastVersion), "Applies only to blocks with this protocol state version.", "all blocks");
+        Scalars.Version(LastVersion), "Applies only to blocks with this protocol state version.", usual: "all blocks");
 
     internal static readonly Field<long> ForExecution = new("execution-version", Applies.Always,
-        Scalars.Version(LastVersion), "Applies only to blocks with this execution version.", "all blocks");
+        Scalars.Version(LastVersion), "Applies only to blocks with this execution version.", usual: "all blocks");
 
     internal static readonly Field<long> FromHeight = new("from-height", Applies.Always,
-        Scalars.Whole(1, 1_000_000_000_000), "Applies from this compiled-in height on.", "all blocks");
+        Scalars.Whole(1, 1_000_000_000_000), "Applies from this compiled-in height on.", usual: "all blocks");
 
     private static readonly ScalarShape<SimDuration> SinceStart =
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400));
@@ -101,13 +100,12 @@ internal static class ImageFormat
                 : SinceStart.Parse(text),
             () => SinceStart.Schema(isPartial: false), SinceStart.Allowed, GoDuration.Format),
         "Applies to blocks with this compiled-in timestamp or a later one, counted from the start of the run.",
-        "all blocks")
-    {
-        Synonyms = ["from-timestamp", "timestamp"],
-    };
+        usual: "all blocks")
+    { Synonyms = ["from-timestamp", "timestamp"] };
 
     internal static readonly Field<SemanticVersion> FromVersion = new("from-version", Applies.Always, SoftwareVersion,
-        "Applies to blocks for which the version beacon requires this software version or a newer one.", "all blocks");
+        "Applies to blocks for which the version beacon requires this software version or a newer one.",
+        usual: "all blocks");
 
     /// <summary>The keys that restrict a behaviour to some blocks; each upgrade strategy reads at most one.</summary>
     private static readonly Field[] Conditions = [ForVersion, ForExecution, FromHeight, FromTime, FromVersion];
@@ -150,11 +148,8 @@ internal static class ImageFormat
 
     internal static readonly Field<Quantiles> StartUp = new("start-up", Applies.Always, Distributions.OfLongDurations,
         "Time that a node with this image stays offline at every restart, in addition to the operator's downtime. "
-        + "Drawn once per node.", "0s")
-    {
-        NoEstimateIf = _ => true,
-        Synonyms = ["startup", "start-up-time", "startup-time"],
-    };
+        + "Drawn once per node.", usual: "0s")
+    { NoEstimateIf = _ => true, Synonyms = ["startup", "start-up-time", "startup-time"] };
 
     public static readonly Section<WrittenImage> Section = new("an image",
         [Name, Version, Protocol, Execution, Behaviours, Bugs, Messages, Schema, Flags, PassesOver, Costs, StartUp,
@@ -169,15 +164,15 @@ internal static class ImageFormat
         VersionSupport execution = at.Or(Execution, default);
         foreach (WrittenImageBehaviour entry in behaviours) RejectUnused(entry, support, execution);
         YamlMapping switchKeys = at.Only([OwnSwitchesFormat.OfImage, OwnSwitchesFormat.FlagLine]);
-        YamlMapping? switches = OwnSwitchesFormat.In(switchKeys, at.Node(Flags)), parameterKeys = ParametersIn(at);
+        YamlMapping? switches = OwnSwitchesFormat.In(switchKeys, at.Node(Flags));
+        YamlMapping? parameterKeys = ParametersIn(at);
         WrittenParameter? parameters =
             parameterKeys is null ? null : new(parameterKeys.At, ParameterFormat.OfImage.Read(parameterKeys));
-        if (parameters?.Over(Parameters.Shipped).Rules?.Activation is { Version: var from }
-            && !support.Reads(from))
+        if (parameters?.Over(Parameters.Shipped).Rules?.Activation is { Version: var from } && !support.Reads(from))
             throw at.Error(FormattableString.Invariant($"the image's rules apply from protocol version {from}, which ")
                 + "it does not support; add that version to 'protocol-versions'", Flags);
         IReadOnlyList<WrittenBug> bugs = at.Or(Bugs, []);
-        return new WrittenImage(new Image(at.Get(Name), at.Get(Version), support,
+        Image image = new(at.Get(Name), at.Get(Version), support,
             [.. behaviours.Select(entry => entry.Value)], (int)at.Or(Schema, 0))
         {
             Execution = execution,
@@ -186,7 +181,8 @@ internal static class ImageFormat
             PassesOver = at.Or(PassesOver, []),
             StartUp = at.Or(StartUp, null!),
             HasSwitches = switches is not null,
-        }, at.Placed(Name), behaviours, bugs)
+        };
+        return new WrittenImage(image, at.Placed(Name), behaviours, bugs)
         {
             Parameters = parameters,
             Costs = at.Or(Costs, null!) is { Written.Entries.Count: > 0 } costs ? costs : null,
@@ -208,9 +204,7 @@ internal static class ImageFormat
         return keys.Entries.Count > 0 || isEmptySection ? keys : null;
     }
 
-    /// <summary>
-    /// Parses <c>0.49.0</c>, <c>v0.49.0</c> or an image tag such as <c>registry/execution:v0.49.0</c>; null if invalid.
-    /// </summary>
+    /// <summary>Parses <c>0.49.0</c>, <c>v0.49.0</c> or <c>registry/execution:v0.49.0</c>; null if invalid.</summary>
     public static SemanticVersion? VersionIn(string text) =>
         SemanticVersion.Parse(Regex.Replace(Keyboard.Typed(text).Split("@sha256:")[0], "^(.*:)?[vV]?(?=[0-9])", ""));
 
@@ -266,7 +260,8 @@ internal static class ImageName
     public static int IndexOf(YamlScalar name, IReadOnlyList<Image> images)
     {
         List<string> names = [.. images.Select(image => image.Name)];
-        if (names.IndexOf(name.Text) is >= 0 and var index) return index;
+        int index = names.IndexOf(name.Text);
+        if (index >= 0) return index;
         throw name.At.Error($"there is no image '{name.Text}'; {Suggestions.Allowed(name.Text, names)}");
     }
 }
@@ -285,13 +280,11 @@ internal static class BugFormat
     private const double Billion = 1_000_000_000;
 
     private static readonly Field<string> Name = new("name", Applies.Always, Scalars.Name,
-        "Bugs with the same name affect the same chunks.", true);
+        "Bugs with the same name affect the same chunks.", isRequired: true);
 
     private static readonly Field<double> Chance = new("chance", Applies.Always, Scalars.Real(0, 1),
-        "Probability that a chunk triggers the bug: 0.002 is one chunk in 500.", true)
-    {
-        Synonyms = ["chunks-affected", "sensitivity"],
-    };
+        "Probability that a chunk triggers the bug: 0.002 is one chunk in 500.", isRequired: true)
+    { Synonyms = ["chunks-affected", "sensitivity"] };
 
     private static readonly IReadOnlyList<(string Name, Func<ulong, long, Bug> Make)> Effects =
     [
@@ -321,13 +314,13 @@ internal static class BugFormat
         + "with the image. Default wrong-result.");
 
     private static readonly Field<long> Version = new("protocol-version", Applies.Always, Scalars.Version(1_000_000),
-        "Affects only blocks with this protocol state version.", "all blocks");
+        "Affects only blocks with this protocol state version.", usual: "all blocks");
 
     private static readonly Field<long> From = new("from-height", Applies.Always, Scalars.Whole(1, 1_000_000_000_000),
         "The first affected height. Default the first block.");
 
     private static readonly Field<long> Below = new("below-height", Applies.Always, Scalars.Whole(1, 1_000_000_000_000),
-        "The first height that is no longer affected.", "none");
+        "The first height that is no longer affected.", usual: "none");
 
     public static readonly Section<WrittenBug> Section = new("an image bug",
         [Name, Chance, Effect, DifferenceFormat.Key, Version, From, Below, .. BugConditionFormat.Keys], Build);
@@ -341,15 +334,15 @@ internal static class BugFormat
         ulong key = Mix64.OfText($"bug {at.Get(Name)}");
         Bug bug = make(key, (long)Math.Round(at.Get(Chance) * Billion));
         WrittenBugConditions conditions = BugConditionFormat.Read(at);
-        return new WrittenBug(bug with
+        bug = bug with
         {
             Conditions = conditions.Spec,
-            Difference = DifferenceFormat.OfBug(at, bug is Bug.Crash),
+            Difference = DifferenceFormat.OfBug(at, crashes: bug is Bug.Crash),
             ProtocolVersion = at.Has(Version) ? (ulong)at.Get(Version) : null,
             From = new Height((ulong)at.Or(From, 0)),
             Below = at.Has(Below) ? new Height((ulong)at.Get(Below)) : null,
-        }, at.Placed(Name), at.Node(Version)?.At, at.Node(From)?.At)
-        { Conditions = conditions };
+        };
+        return new(bug, at.Placed(Name), at.Node(Version)?.At, at.Node(From)?.At) { Conditions = conditions };
     }
 }
 
@@ -360,10 +353,11 @@ internal static class WireFormat
 
     private static readonly Field<MessageKind> Kind = new("kind", Applies.Always, Choices.Define("a message type",
         Array.ConvertAll(Enum.GetValues<MessageKind>(),
-            kind => (JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString()), kind))), "The message type.", true);
+            kind => (JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString()), kind))), "The message type.",
+            isRequired: true);
 
     private static readonly Field<long> Sends = new("sends", Applies.Always, Scalars.Whole(MessageFormat.First, Newest),
-        "The format version that the image sends. Images without an entry send and read format 1.", true);
+        "The format version that the image sends. Images without an entry send and read format 1.", isRequired: true);
 
     private static readonly Field<IReadOnlyList<long>> Reads = new("reads", Applies.Always,
         new ListShape<long>("a pair [oldest, newest]", Scalars.Whole(MessageFormat.First, Newest), 2, 2),
@@ -382,9 +376,10 @@ internal static class WireFormat
     {
         int sends = (int)at.Get(Sends);
         IReadOnlyList<long> reads = at.Or(Reads, [MessageFormat.First, sends]);
-        if (sends < reads[0] || sends > reads[1])
+        (int oldestRead, int newestRead) = ((int)reads[0], (int)reads[1]);
+        if (sends < oldestRead || sends > newestRead)
             throw at.Error("nodes with this image could not read each other's messages; 'reads' must include the "
                 + "format under 'sends'", Reads);
-        return new MessageFormat(at.Get(Kind), sends, (int)reads[0], (int)reads[1]);
+        return new MessageFormat(at.Get(Kind), sends, oldestRead, newestRead);
     }
 }

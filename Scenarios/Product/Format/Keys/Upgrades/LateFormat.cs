@@ -19,7 +19,7 @@ internal sealed record StudyLate(SourcePosition At, long Share, SimDuration By, 
 internal sealed record WrittenLate(
     SourcePosition At, long Share, IReadOnlyList<Role> Roles, Lateness Plan, LateSelector? Selector = null);
 
-/// <summary>The key <c>late</c> of a study's rollout, and the key of <c>upgrade</c> that it expands to.</summary>
+/// <summary>The key <c>late</c> of a study's rollout, and the key of <c>upgrade</c> that it expands to: operators who do nothing until some time after the activation.</summary>
 internal static class LateFormat
 {
     private const string Name = "late";
@@ -33,7 +33,7 @@ internal static class LateFormat
 
     private static readonly Field<long> Share = new("share", Applies.Always, ShareFormat.Share,
         "Share of the operators, rounded down and chosen by the seed. Without operators in the node list, it is that "
-        + "share of each role.", "25%")
+        + "share of each role.", usual: "25%")
     { Alias = Name, Label = "Late operators", Stops = "none 5..50/5%" };
 
     private static readonly Field<LateSelector> OfKey = new("of", Applies.Always,
@@ -41,7 +41,7 @@ internal static class LateFormat
             SelectorFormat.Replaced, (selector, node) => new LateSelector(selector, node)),
         "Instead of 'share': the nodes whose operators are late, such as { operator: big }. Only these nodes wait.");
 
-    private static readonly Field<SimDuration> By = new("by", Applies.Always, Time, "How late they are.", "24h")
+    private static readonly Field<SimDuration> By = new("by", Applies.Always, Time, "How late they are.", usual: "24h")
     {
         Alias = "late-by",
         Label = "Late by",
@@ -52,19 +52,20 @@ internal static class LateFormat
     };
 
     public static readonly Field<StudyLate?> InStudy = new(Name, Applies.Always,
-            StudyFormat.OrNone("{ share: 25%, by: 1d }",
-            new Section<StudyLate?>("the late operators of a study", [Share, OfKey, By], BuildInStudy, Share, OfKey)
+        StudyFormat.OrNone("{ share: 25%, by: 1d }",
+            new Section<StudyLate?>("the late operators of a study", [Share, OfKey, By], BuildInStudy,
+                exactlyOne: [Share, OfKey])
             { IsChoiceOptional = true }, Meant),
         "Operators who do nothing until some time after the activation; under rolling and when-ready, after the "
-        + $"rollout's end. {Meaning}", Field.None)
+        + $"rollout's end. {Meaning}", usual: Field.None)
     { NoEstimateIf = late => late is not null };
 
     private static readonly Field<IReadOnlyList<Role>> Roles = new("roles", Applies.Always, RolesFormat.List,
-        "Only nodes of these roles, and their operators. Nodes that join later are never late.", "all roles");
+        "Only nodes of these roles, and their operators. Nodes that join later are never late.", usual: "all roles");
 
     private static readonly Field<SimDuration> After = new("after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
-        "The time from which 'by' counts.", "0s");
+        "The time from which 'by' counts.", usual: "0s");
 
     private static readonly Field<long> AfterHeight = new("after-height", Applies.Always,
         Scalars.Whole(1, 1_000_000_000), "Instead of 'after': 'by' counts from the finalization of this height.");
@@ -74,12 +75,12 @@ internal static class LateFormat
         + "that comes first.");
 
     public static readonly Field<WrittenLate?> Key = new(Name, Applies.Always,
-            StudyFormat.OrNone("{ share: 25%, by: 10m }",
+        StudyFormat.OrNone("{ share: 25%, by: 10m }",
             new Section<WrittenLate?>("the late operators", [Share, OfKey, Roles, By, After, AfterHeight, AfterView],
-                Build, Share, OfKey)
+                Build, exactlyOne: [Share, OfKey])
             { IsChoiceOptional = true }, Meant),
         $"Operators who do nothing until 'by' has passed. {Meaning} Entries of 'mistakes' still take place.",
-        Field.None);
+        usual: Field.None);
 
     /// <summary>The value of <see cref="Key"/> for a study's late operators.</summary>
     /// <param name="roles">The roles that get the release.</param>
@@ -87,7 +88,7 @@ internal static class LateFormat
     public static YamlMapping Written(
         StudyLate late, Role[] roles, StrategySetup strategy, PlannedChange change, SimDuration rolloutEnd)
     {
-        (Field key, object value) = strategy.ActivatesAt switch
+        (Field startKey, object start) = strategy.ActivatesAt switch
         {
             ActivationPoint.Height => (AfterHeight, change.Activation),
             ActivationPoint.View => (AfterView, change.Activation),
@@ -97,7 +98,7 @@ internal static class LateFormat
         return Yaml.Mapping((Share.Key, late.Selector is null ? Scalars.Percent.TextOf(late.Share) : null),
             (OfKey.Key, late.Selector?.Written),
             (Roles.Key, roles.Length < NodesFormat.Roles.Count ? Yaml.List(roles.Select(NodesFormat.NameOf)) : null),
-            (By.Key, late.By), (key.Key, value));
+            (By.Key, late.By), (startKey.Key, start));
     }
 
     /// <summary>Advice for a bare share or delay.</summary>
@@ -118,12 +119,14 @@ internal static class LateFormat
     {
         if (Array.FindAll<Field>([After, AfterHeight, AfterView], at.Has) is [var field, var other, ..])
             throw at.Error($"'{field.Key}' and '{other.Key}' are mutually exclusive; keep one", other);
-        return ShareOf(at) == 0 ? null : new WrittenLate(at.At, ShareOf(at), at.Or(Roles, RolesFormat.All),
-            new Lateness(new NodeSet(0, []), DelayOf(at))
-            {
-                After = SimTime.Zero + at.Or(After, SimDuration.Zero),
-                AfterHeight = at.Has(AfterHeight) ? new Height((ulong)at.Get(AfterHeight)) : null,
-                AfterView = at.Has(AfterView) ? new View((ulong)at.Get(AfterView)) : null,
-            }, at.Or(OfKey, null!));
+        if (ShareOf(at) == 0) return null;
+        IReadOnlyList<Role> roles = at.Or(Roles, RolesFormat.All);
+        Lateness plan = new(new NodeSet(0, []), DelayOf(at))
+        {
+            After = SimTime.Zero + at.Or(After, SimDuration.Zero),
+            AfterHeight = at.Has(AfterHeight) ? new Height((ulong)at.Get(AfterHeight)) : null,
+            AfterView = at.Has(AfterView) ? new View((ulong)at.Get(AfterView)) : null,
+        };
+        return new WrittenLate(at.At, ShareOf(at), roles, plan, at.Or(OfKey, null!));
     }
 }

@@ -42,7 +42,7 @@ internal static class MaxVersionFormat
         "For 'hcu': the highest major and minor version that may execute or verify blocks from this height on, such as "
         + "0.42; true is that of 'version'. Neither excludes patch releases. exact is the whole 'version' without a "
         + $"build suffix such as -arm, so {Price}. It also caps the blocks below the first boundary, at the "
-        + $"strategy's 'initial-max-version'. Not implemented in flow-go, {Ahead}.", "none");
+        + $"strategy's 'initial-max-version'. Not implemented in flow-go, {Ahead}.", usual: "none");
 
     public static readonly Field<VersionCap> InStudy = new(OfBoundary.Key, Applies.UnderHcu,
         new ScalarShape<VersionCap>($"true, false or {Exact}", CapOf, () => new JsonObject
@@ -51,7 +51,8 @@ internal static class MaxVersionFormat
         }),
         "Under hcu, version boundaries also give a maximum version. A node that is too new for a block stops, and its "
         + "operator runs the old image up to the boundary. true compares the major and minor number; exact also "
-        + $"covers patch releases, but {Price}. Other strategies ignore it. Not implemented in flow-go.", "false")
+        + $"covers patch releases, but {Price}. Other strategies ignore it. Not implemented in flow-go.",
+        usual: "false")
     {
         Alias = "max-version",
         Label = "Maximum version (not in flow-go)",
@@ -98,8 +99,10 @@ internal static class MaxVersionFormat
             || (hcu.InitialMaxVersion is null && FirstCapped(protocol) is null)) return written;
         RoleStops others = hcu.Others ?? new RoleStops();
         SemanticVersion first = upgrade.Images[0].Version!;
-        bool isExact = hcu.InitialMaxVersion is Exact || (hcu.InitialMaxVersion is null
-            && FirstCapped(protocol)!.Call is ContractCall.SetBoundary set && set.Boundary.HasExactMax());
+        // Without an 'initial-max-version', the first capped boundary decides whether the initial maximum is exact.
+        bool isExact = hcu.InitialMaxVersion is null
+            ? FirstCapped(protocol)!.Call is ContractCall.SetBoundary set && set.Boundary.HasExactMax()
+            : hcu.InitialMaxVersion is Exact;
         return hcu with
         {
             InitialMaxVersion = isExact ? first.WithoutBuild().ToString() : hcu.InitialMaxVersion ?? first.ToMaximum(),
@@ -131,7 +134,12 @@ internal static class MaxVersionFormat
         return Scalars.Truth.Parse(text) ? VersionCap.Minor : VersionCap.None;
     }
 
-    private static string Version(string text) => Suggestions.Same(text, [Exact]) ??
-        (ImageFormat.VersionIn(text) ?? ImageFormat.VersionIn(Regex.Replace(text.Trim(), @"\.[xX*]$", "") + ".0"))
-            ?.ToMaximum() ?? throw new FormatException($"'{text}' is not {Expected}, or '{Exact}'");
+    /// <summary>Parses <c>exact</c>, or a version such as 0.42, 0.42.x or 0.42.1 into its major and minor number.</summary>
+    private static string Version(string text)
+    {
+        if (Suggestions.IsSame(text, Exact)) return Exact;
+        string withoutWildcard = Regex.Replace(text.Trim(), @"\.[xX*]$", "");
+        SemanticVersion? version = ImageFormat.VersionIn(text) ?? ImageFormat.VersionIn(withoutWildcard + ".0");
+        return version?.ToMaximum() ?? throw new FormatException($"'{text}' is not {Expected}, or '{Exact}'");
+    }
 }

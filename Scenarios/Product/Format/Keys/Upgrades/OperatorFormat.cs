@@ -55,7 +55,7 @@ internal static class OperatorFormat
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3_660L * 86_400));
 
     private static readonly Field<SimDuration> Crash = new("crash-every", Applies.Always, Interval,
-        "Mean time between two random crashes of a node of any role.", "never");
+        "Mean time between two random crashes of a node of any role.", usual: "never");
 
     private static readonly IReadOnlyList<Field<SimDuration>> Crashes = PerRole("crash-every", Interval,
         "Mean time between two random crashes of a node of this role. Default the value of 'crash-every'.");
@@ -66,7 +66,7 @@ internal static class OperatorFormat
 
     private static readonly Field<WrittenRestores> Restores = new("restores", Applies.Always, RestoreFormat.Section,
         "Restores from backups at random times: a Poisson process per node. The node keeps its image. Nodes that are "
-        + "offline or have not joined are skipped.", "none");
+        + "offline or have not joined are skipped.", usual: "none");
 
     public static readonly Section<WrittenOperator> Section = new("operators",
         [Downtime, .. Downtimes, .. Migrations, SwapDelay, Asleep, AsleepDelay, Restarts, Crash, .. Crashes, QuietDkg,

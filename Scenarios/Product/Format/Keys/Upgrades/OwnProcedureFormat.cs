@@ -10,11 +10,11 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Within">The time allowed for it; null if it is not written.</param>
 internal sealed record WrittenProcedure(UserRule Code, SimDuration? Within, SourcePosition At)
 {
-    /// <summary>The time allowed for it if no other key gives one.</summary>
+    /// <summary>The time allowed for it: <c>within</c>, or else 5 min. A rollout's own length takes precedence.</summary>
     public SimDuration Time => Within ?? SimDuration.FromSeconds(300);
 }
 
-/// <summary>The keys <c>procedure</c> and <c>procedure-settings</c>, which select a user's procedure.</summary>
+/// <summary>The keys <c>procedure</c> and <c>procedure-settings</c>, which select an upgrade procedure that a user's C# program has registered, and set its public properties.</summary>
 internal static class OwnProcedureFormat
 {
     private const string Word = "procedure";
@@ -33,7 +33,7 @@ internal static class OwnProcedureFormat
         });
 
     private static readonly Field<UserRule?> Name = new("name", Applies.Always, Registered, "Its registered name.",
-        true);
+        isRequired: true);
 
     private static readonly Field<SimDuration> Within = new("within", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), Month),
@@ -42,11 +42,10 @@ internal static class OwnProcedureFormat
             + "is hcu, or else 5m.");
 
     private static readonly EitherShape<WrittenProcedure?> Shape = new("a procedure's name, or a mapping with 'name'",
-        new MappedShape<UserRule?, WrittenProcedure?>(Registered,
-            (rule, node) => rule is null ? null : new WrittenProcedure(rule, null, node.At)),
-        null, new Section<WrittenProcedure?>("a procedure", [Name, Within], at => at.Get(Name) is { } rule
-            ? new WrittenProcedure(rule, at.Has(Within) ? at.Get(Within) : null, at.At)
-            : null)
+        scalar: new MappedShape<UserRule?, WrittenProcedure?>(Registered,
+            (rule, node) => rule is null ? null : new WrittenProcedure(rule, Within: null, node.At)),
+        list: null,
+        mapping: new Section<WrittenProcedure?>("a procedure", [Name, Within], Build)
         {
             KeyAdvice = entry => SettingNames.Contains(entry.Key.Text)
                 ? $"write its settings under '{Settings!.Key}'"
@@ -54,11 +53,12 @@ internal static class OwnProcedureFormat
         });
 
     public static readonly Field<WrittenProcedure?> InRollout = new(Word, Applies.Always, Shape,
-        "A procedure that your own program registers. It decides when each node restarts.", Field.None);
+        "A procedure that your own program registers. It decides when each node restarts.", usual: Field.None);
 
     public static readonly Field<WrittenProcedure?> InStudy = new(Word, Applies.Always, Shape,
         "A procedure that your own program registers, which runs in real time. Under hcu, it upgrades the execution "
-            + "and verification nodes from the height on. Under other strategies, it replaces the waves.", Field.None)
+            + "and verification nodes from the height on. Under other strategies, it replaces the waves.",
+        usual: Field.None)
     { NoEstimateIf = procedure => procedure is not null, OnlyInSets = OneSetEach };
 
     public static readonly Field<IReadOnlyList<ProcedureSetting>> Settings = new("procedure-settings",
@@ -74,6 +74,7 @@ internal static class OwnProcedureFormat
     /// <summary>The names of the registered procedures' settings.</summary>
     private static IEnumerable<string> SettingNames => Hosts.SelectMany(host => host.Settings.Keys).Distinct();
 
+    /// <summary>An instance of each registered procedure, which knows its settings.</summary>
     private static IEnumerable<ProcedureHost> Hosts =>
         RuleRegistry.Select<IUpgradeProcedure>().Select(rule => (ProcedureHost)rule.Create());
 
@@ -87,20 +88,28 @@ internal static class OwnProcedureFormat
         _ => false,
     };
 
-    /// <summary>A procedure with those of the settings that it has. The others do not change its runs' IDs.</summary>
-    public static Procedure With(Procedure procedure, IReadOnlyList<ProcedureSetting> settings) => procedure with
+    /// <summary>A procedure with only the settings that it declares, so that others do not change its runs' IDs.</summary>
+    public static Procedure With(Procedure procedure, IReadOnlyList<ProcedureSetting> settings)
     {
-        Settings = RuleRegistry.IsAbsent(procedure.Code) ? settings
-            : [.. settings.Where(
-                setting => ((ProcedureHost)procedure.Code.Create()).Settings.ContainsKey(setting.Name))],
-    };
+        // The procedure of stored runs may not be registered here, so its declarations are unknown.
+        if (RuleRegistry.IsAbsent(procedure.Code)) return procedure with { Settings = settings };
+        bool IsDeclared(ProcedureSetting setting) =>
+            ((ProcedureHost)procedure.Code.Create()).Settings.ContainsKey(setting.Name);
+        return procedure with { Settings = [.. settings.Where(IsDeclared)] };
+    }
+
+    private static WrittenProcedure? Build(SectionReader at)
+    {
+        if (at.Get(Name) is not { } rule) return null;
+        return new WrittenProcedure(rule, at.Has(Within) ? at.Get(Within) : null, at.At);
+    }
 
     /// <summary>A setting as a key that a sweep can vary.</summary>
     private static Field Setting(string name) => new Field<string>(name, Applies.Always, Number,
         "A procedure's setting.")
     { Label = Analysis.Report.MetricFormatter.Capitalized(name.Replace('-', ' ')) };
 
-    /// <summary>The paths of the setting that a sweep's unknown parameter ends with; null for none.</summary>
+    /// <summary>If a sweep's unknown parameter ends with a procedure's setting, the paths to write; else null.</summary>
     public static string? HintFor(string parameter) =>
         parameter.Split('.')[^1] is var name && SettingNames.Contains(name)
             ? $"write 'upgrade-study.{Settings.Key}.{name}' in a study, or else 'upgrade.{Settings.Key}.{name}'"
@@ -113,12 +122,13 @@ internal static class OwnProcedureFormat
         if (Suggestions.Same(text, names) is { } name) return known[Array.IndexOf(names, name)];
         if (Suggestions.IsSame(text, Field.None)) return null;
         if (StoredReading.IsActive) return RuleRegistry.Absent(text) with { IsProcedure = true };
-        throw new FormatException(
-            $"unknown procedure '{text}'; " + (known.Length > 0
-                ? $"this program has {string.Join(", ", names)}. Register others with "
-                : "run your own program, as in 'dotnet run own-procedure.cs -- run FILE', which registers it with ")
+        string howToRegister = known.Length > 0
+            ? $"this program has {string.Join(", ", names)}. Register others with "
+            : "run your own program, as in 'dotnet run own-procedure.cs -- run FILE', which registers it with ";
+        string drainHint = text is "drain" ? ". The built-in drain has its own key, 'drain'" : "";
+        throw new FormatException($"unknown procedure '{text}'; {howToRegister}"
             + $"rules.{nameof(RuleRegistry.Procedure)}<YourProcedure>(\"{text}\"); 'flowsim new own-procedure' writes "
-            + "an example" + (text is "drain" ? ". The built-in drain has its own key, 'drain'" : ""));
+            + $"an example{drainHint}");
     }
 
     /// <summary>Reads a value as every procedure that has the setting declares it.</summary>
@@ -128,11 +138,13 @@ internal static class OwnProcedureFormat
         Type[] types = [.. Hosts.Select(host => host.Settings.GetValueOrDefault(name)?.PropertyType).OfType<Type>()];
         // The value is read for every type, so that one which any procedure cannot take is an error.
         if (types.Length > 0) return new ProcedureSetting(name, types.Select(ValueAs).ToArray()[0]);
-        // Without the program, an unknown procedure is the error to report.
+        // If no procedure is registered, accept the setting, so that the unknown procedure is the error reported.
         if (!Hosts.Any() || StoredReading.IsActive)
-            return new ProcedureSetting(name, ValueAs(Scalars.Real(double.MinValue, double.MaxValue).Takes(entry.Value)
-                ? typeof(double)
-                : typeof(TimeSpan)));
+        {
+            bool isNumber = Scalars.Real(double.MinValue, double.MaxValue).Takes(entry.Value);
+            return new ProcedureSetting(name, ValueAs(isNumber ? typeof(double) : typeof(TimeSpan)));
+        }
+
         throw entry.Key.At.Error($"no procedure has the setting '{name}'; " + (SettingNames.Any()
             ? Suggestions.Allowed(name, [.. SettingNames])
             : "declare it in the procedure's class, as in 'public int Blocks { get; set; } = 100;'"));
@@ -140,6 +152,7 @@ internal static class OwnProcedureFormat
         double ValueAs(Type type) => Type.GetTypeCode(type) switch
         {
             TypeCode.Int32 => Scalars.Whole(int.MinValue, int.MaxValue).Read(entry.Value),
+            // A setting is stored as a double, which is exact up to 2^53.
             TypeCode.Int64 => Scalars.Whole(-(1L << 53), 1L << 53).Read(entry.Value),
             TypeCode.Double => Scalars.Real(double.MinValue, double.MaxValue).Read(entry.Value),
             _ => Scalars.Duration(SimDuration.Zero, Month).Read(entry.Value).TotalSeconds,

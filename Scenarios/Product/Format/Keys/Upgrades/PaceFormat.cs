@@ -3,7 +3,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The rollout keys that time restarts within a wave.</summary>
+/// <summary>The rollout keys that time restarts within a wave, which is its pace: a <c>window</c>, or operators' <c>habits</c>.</summary>
 internal static class PaceFormat
 {
     private const long Million = 1_000_000;
@@ -47,12 +47,13 @@ internal static class PaceFormat
     {
         List<AdoptionClass> adoptions = [];
         long sum = 0;
-        foreach ((Field<long> field, Quantiles delay) in
-            ((Field<long>, Quantiles)[])[(Prompt, AdoptionClass.Prompt), (Normal, AdoptionClass.Normal),
-                (Laggard, AdoptionClass.Laggard)])
+        (Field<long>, Quantiles)[] delays =
+            [(Prompt, AdoptionClass.Prompt), (Normal, AdoptionClass.Normal), (Laggard, AdoptionClass.Laggard)];
+        foreach ((Field<long> field, Quantiles delay) in delays)
         {
             long share = at.Or(field, 0);
-            if ((sum += share) > Million)
+            sum += share;
+            if (sum > Million)
                 throw at.Error(FormattableString.Invariant($"the habits add up to {sum / 10_000m:0.####}% of the ")
                     + "nodes; at most 100%", field);
             if (share > 0) adoptions.Add(new AdoptionClass(share, delay));

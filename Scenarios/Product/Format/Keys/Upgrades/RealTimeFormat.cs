@@ -3,20 +3,22 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The key <c>real-time</c> of a study, and the key of <c>upgrade</c> that it expands to.</summary>
+/// <summary>The key <c>real-time</c> of a study, and the key of <c>upgrade</c> that it expands to: the blocks around the upgrade height that time compression leaves in real time.</summary>
 internal static class RealTimeFormat
 {
     public static readonly Field<bool> InStudy = new("real-time", Applies.WithCompressedRestarts,
         Choices.Define("a period", [("throughout", false), ("around-height", true)]),
         "If operators restart verification nodes. throughout: time is not compressed. around-height: a long rollout is "
-            + "compressed, but not these restarts, nor downtimes and swap delays.", "around-height")
+            + "compressed, but not these restarts, nor downtimes and swap delays.", usual: "around-height")
     { SharedBecause = "it decides the compression factor, which all sets share" };
 
     private static readonly ScalarShape<long> Blocks = Scalars.Whole(0, 1_000_000_000_000);
-    private static readonly Field<long> Boundary = new("height", Applies.Always, Blocks, "The upgrade height.", true);
+    private static readonly Field<long> Boundary = new("height", Applies.Always, Blocks, "The upgrade height.",
+        isRequired: true);
     private static readonly Field<long> Before = new("blocks-before", Applies.Always, Blocks, "Blocks before it.",
-        true);
-    private static readonly Field<long> After = new("blocks-after", Applies.Always, Blocks, "Blocks from it on.", true);
+        isRequired: true);
+    private static readonly Field<long> After = new("blocks-after", Applies.Always, Blocks, "Blocks from it on.",
+        isRequired: true);
 
     public static readonly Field<RealTimeHeights> Key = new("real-time", Applies.Always,
         new Section<RealTimeHeights>("the blocks in real time", [Boundary, Before, After], at =>
@@ -28,11 +30,14 @@ internal static class RealTimeFormat
     public static YamlMapping Written(long boundary, long before, long after) =>
         Yaml.Mapping((Boundary.Key, boundary), (Before.Key, before), (After.Key, after));
 
-    /// <summary>Completes an upgrade's blocks with its rules. A scenario that is not compressed raises no share.
-    /// </summary>
-    public static RealTimeHeights? Resolve(WrittenUpgrade upgrade) => upgrade.RealTime is not { } heights ? null
-        : upgrade is { Strategy: HeightCoordinatedUpgrade, Images: [{ Behaviours.Count: 0 }, var raised, ..] }
-            ? heights with { Real = (upgrade.RealImages?[1] ?? raised).ForEveryBlock, Raised = raised.ForEveryBlock }
-            : throw upgrade.At.Error($"'{Key.Key}' needs the strategy hcu, from a first image without 'behaviours' to "
+    /// <summary>An upgrade's real-time blocks, with the new image's rules at the real share of affected chunks and at the share that compression has raised; null without the key.</summary>
+    public static RealTimeHeights? Resolve(WrittenUpgrade upgrade)
+    {
+        if (upgrade.RealTime is not { } heights) return null;
+        if (upgrade is not { Strategy: HeightCoordinatedUpgrade, Images: [{ Behaviours.Count: 0 }, var newImage, ..] })
+            throw upgrade.At.Error($"'{Key.Key}' needs the strategy hcu, from a first image without 'behaviours' to "
                 + "a second one; remove the key");
+        Image uncompressed = upgrade.RealImages is [_, var realNewImage, ..] ? realNewImage : newImage;
+        return heights with { Real = uncompressed.ForEveryBlock, Raised = newImage.ForEveryBlock };
+    }
 }

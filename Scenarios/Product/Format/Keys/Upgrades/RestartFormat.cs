@@ -31,7 +31,7 @@ internal sealed record StudyRestarts(
 /// <param name="Plan">The remaining settings, with an empty node set.</param>
 internal sealed record WrittenRestarts(SourcePosition At, WrittenSelector? Nodes, YamlScalar? Image, RestartPlan Plan);
 
-/// <summary>The key <c>restarts</c> of a study, and the key of <c>operators</c> that it expands to.</summary>
+/// <summary>The key <c>restarts</c> of a study (<see cref="InStudy"/>), and the key of <c>operators</c> that it expands to (<see cref="Key"/>). Nodes restart at random, or go offline once and return at the upgrade.</summary>
 internal static class RestartFormat
 {
     /// <summary>The value of <c>every</c> for one outage per node, which ends at the upgrade.</summary>
@@ -57,12 +57,12 @@ internal static class RestartFormat
 
     private static readonly Field<SimDuration?> StudyEvery = new("every", Applies.Always, Interval,
         $"A node's mean time online between two restarts. {OncePerUpgrade}: each node goes offline once, and returns "
-            + "at the activation, so that it is behind by the whole time of 'for'.", "30m")
+            + "at the activation, so that it is behind by the whole time of 'for'.", usual: "30m")
     {
         Alias = "restarts-every",
         Label = "Restart every",
         Stops = StudyFormat.Intervals,
-        Range = new("restart-rate", "the restart rate", 10, Order: 5, RangeKind.Rate),
+        Range = new("restart-rate", "the restart rate", Factor: 10, Order: 5, RangeKind.Rate),
         CompressedAs = "the time between restarts",
     };
 
@@ -83,14 +83,14 @@ internal static class RestartFormat
         Label = "Time offline",
         Stops = "1m 2m 5m 10m 30m 1h 2h 4h 6h 12h 24h",
         IsOnlyIfWritten = true,
-        Range = new(ForAlias, "the time offline", 10, Order: 5),
+        Range = new(ForAlias, "the time offline", Factor: 10, Order: 5),
         NoEstimateIf = _ => true,
         Synonyms = ["offline", "time-offline", "duration", "downtime", "lasting"],
     };
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Replaced,
         "The nodes that restart. A set's selector replaces the scenario's, unless it has only 'count' or 'share'.",
-        "all nodes")
+        usual: "all nodes")
     { NoEstimateIf = _ => true, Synonyms = ["nodes", "role", "roles"] };
 
     private static readonly Field<bool> ReturnsWith = new("returns-with", Applies.WithReturningExecutors,
@@ -100,17 +100,18 @@ internal static class RestartFormat
         "Under hcu, for an execution or verification node that returns from 'for' at or after the height. new-image: "
             + "its operator upgrades it first, so it applies the new rules to the blocks that it missed. "
             + "image-on-disk: unless the new image is staged, it catches up with the old one, stops at the height and "
-            + "is upgraded.", ImageOnDisk)
+            + "is upgraded.", usual: ImageOnDisk)
     { Alias = "returns-with", Label = "Returns with", Synonyms = ["image", "returns-on"] };
 
     public static readonly Field<StudyRestarts?> InStudy = new(Name, Applies.Always,
         StudyFormat.OrNone("{ every: 30m }",
         new Section<StudyRestarts?>("the restarts of a study", [StudyEvery, StudyFor, OfKey, ReturnsWith], OfStudy)),
-        "Nodes crash at random times and restart with the image on disk, or stay offline for a set time.", Field.None);
+        "Nodes crash at random times and restart with the image on disk, or stay offline for a set time.",
+        usual: Field.None);
 
     private static readonly Field<SimDuration?> Every = new("every", Applies.Always, Interval,
         $"A node's mean time online between two restarts. {OncePerUpgrade}: each node goes offline once, and returns "
-            + "at 'upgrade-height' or 'upgrade-time'.", true)
+            + "at 'upgrade-height' or 'upgrade-time'.", isRequired: true)
     { Example = "30m" };
 
     private static readonly Field<SimDuration> For = new("for", Applies.Always,
@@ -136,7 +137,7 @@ internal static class RestartFormat
             [Every, For, OfKey, During, UpgradeHeight, UpgradeTime, Install], Build),
         "Restarts of selected nodes, which may stay offline for a set time. Without 'for', offline nodes are "
             + "skipped.",
-        Field.None);
+        usual: Field.None);
 
     /// <summary>Whether a value of <c>every</c> is <c>upgrade</c> rather than a duration.</summary>
     public static bool IsOncePerUpgrade(YamlNode? value) =>
@@ -152,10 +153,14 @@ internal static class RestartFormat
         bool installs = restarts.ReturnsWithNewImage && strategy == StrategySetup.Hcu;
         bool isOnce = restarts.Every is null;
         bool hasHeight = installs || (isOnce && strategy.ActivatesAt == ActivationPoint.Height);
-        return Yaml.Mapping((Every.Key, (object?)restarts.Every ?? OncePerUpgrade), (For.Key, restarts.For),
-            (OfKey.Key, restarts.Nodes?.Text), (During.Key, isOnce ? null : during),
+        return Yaml.Mapping(
+            (Every.Key, (object?)restarts.Every ?? OncePerUpgrade),
+            (For.Key, restarts.For),
+            (OfKey.Key, restarts.Nodes?.Text),
+            (During.Key, isOnce ? null : during),
             (UpgradeHeight.Key, hasHeight ? activation.Height : null),
-            (UpgradeTime.Key, isOnce && !hasHeight ? activation.Time : null), (Install.Key, installs ? "new" : null));
+            (UpgradeTime.Key, isOnce && !hasHeight ? activation.Time : null),
+            (Install.Key, installs ? "new" : null));
     }
 
     private static SimDuration? ParseInterval(string text)
@@ -165,8 +170,10 @@ internal static class RestartFormat
             $"'{text}' is no time between restarts; write a duration such as 30m, or '{OncePerUpgrade}'");
     }
 
-    private static StudyRestarts OfStudy(SectionReader at) => new(at.At, at.Or(StudyEvery, DefaultInterval),
-        at.Has(StudyFor) ? at.Get(StudyFor) : null, at.Node(OfKey) is { } text ? (at.Get(OfKey), text) : null)
+    private static StudyRestarts OfStudy(SectionReader at) => new(at.At,
+        Every: at.Or(StudyEvery, DefaultInterval),
+        For: at.Has(StudyFor) ? at.Get(StudyFor) : null,
+        Nodes: at.Node(OfKey) is { } text ? (at.Get(OfKey), text) : null)
     {
         ReturnsWithNewImage = at.Or(ReturnsWith, OldPlanning.ReturnsWithNewImage),
         IsImplied = at.Has(ReturnsWith) && !at.Has(StudyEvery) && !at.Has(StudyFor),

@@ -34,12 +34,13 @@ internal static class RestoreFormat
                 .Also($"(?:{Spellings.Since})?{Spellings.Duration}"));
 
     private static readonly Field<SimDuration> Every = new("every", Applies.Always, Interval,
-        "Mean time between two restores of one node.", true);
+        "Mean time between two restores of one node.", isRequired: true);
 
     private static readonly Field<(SimDuration Youngest, SimDuration Oldest)> Age = new("backup-age", Applies.Always,
         Ages,
         "Age of the backup, uniformly distributed over the range. A backup older than the node's data is its earliest "
-            + "state. If the run cannot hold an age of over 10m, its divergence rates are lower bounds.", true);
+            + "state. If the run cannot hold an age of over 10m, its divergence rates are lower bounds.",
+        isRequired: true);
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes that are restored. Default all execution, verification and access nodes.");
@@ -75,8 +76,10 @@ internal static class RestoreFormat
             : throw new FormatException($"the range {text} is empty; write the lower age first");
     }
 
-    private static SimDuration AgeOf(string text) =>
-        TypedDuration.ParseLong(text) is var age && age >= SimDuration.Zero && age <= Longest
-            ? age
-            : throw new FormatException($"a backup's age is between 0s and {GoDuration.Format(Longest)}, not {text}");
+    private static SimDuration AgeOf(string text)
+    {
+        SimDuration age = TypedDuration.ParseLong(text);
+        if (age >= SimDuration.Zero && age <= Longest) return age;
+        throw new FormatException($"a backup's age is between 0s and {GoDuration.Format(Longest)}, not {text}");
+    }
 }

@@ -4,7 +4,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>An entry of <c>rollouts</c>.</summary>
+/// <summary>An entry of <c>rollouts</c>: a plan that gives some nodes an image, in waves.</summary>
 internal static class RolloutFormat
 {
     private const long Million = 1_000_000;
@@ -14,16 +14,16 @@ internal static class RolloutFormat
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
     private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
-        "The image to roll out.", true);
+        "The image to roll out.", isRequired: true);
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
-        "The nodes to upgrade.", "all nodes");
+        "The nodes to upgrade.", usual: "all nodes");
 
     private static readonly Field<SimDuration> From = new("from", Applies.Always,
-        Scalars.Duration(SimDuration.Zero, Year), "When the first wave begins.", true);
+        Scalars.Duration(SimDuration.Zero, Year), "When the first wave begins.", isRequired: true);
 
     private static readonly Field<long> NotBefore = new("not-before-height", Applies.Always,
-        Scalars.Whole(1, 1_000_000_000), "The first wave also waits until this height is finalized.", "none");
+        Scalars.Whole(1, 1_000_000_000), "The first wave also waits until this height is finalized.", usual: "none");
 
     private static readonly Field<bool> ByOperator = new("by", Applies.Always, Choices.Define("a restart unit",
         [("node", false), ("operator", true)]),
@@ -40,7 +40,7 @@ internal static class RolloutFormat
     private static readonly Field<RolloutGate?> Gate = GateFormat.InRollout;
 
     private static readonly Field<long> MaxOffline = new("max-offline", Applies.Always, Scalars.Percent,
-        "Share of a role's weight that the rollout may take offline at a time; at least one node.", "no limit");
+        "Share of a role's weight that the rollout may take offline at a time; at least one node.", usual: "no limit");
 
     /// <summary>Whether a rollout waits for nodes to catch up.</summary>
     internal static readonly Field<bool> WaitFor = new("wait-for", Applies.WithWaves,
@@ -60,9 +60,9 @@ internal static class RolloutFormat
         "Probability that a node is never upgraded. Default 0%.");
 
     private static readonly Field<long> WrongShare = new("share", Applies.Always, Scalars.Percent,
-        "Probability that a node gets the wrong image.", true);
+        "Probability that a node gets the wrong image.", isRequired: true);
     private static readonly Field<YamlScalar> WrongImage = new("image", Applies.Always, ImageName.Shape,
-        "The image that it gets instead.", true);
+        "The image that it gets instead.", isRequired: true);
 
     private static readonly Field<(long Share, YamlScalar Image)> Wrong = new("wrong", Applies.Always,
         new Section<(long, YamlScalar)>("a wrong image", [WrongShare, WrongImage],
@@ -107,27 +107,30 @@ internal static class RolloutFormat
         Pace pace = PaceFormat.Read(at, paces);
         if (at.Or(AddSwapDelay, false) && pace is not Pace.Window)
             throw at.Error("'add-swap-delay' lengthens a 'window'; remove it, or remove 'habits'", AddSwapDelay);
-        return new WrittenRollout(at.Get(Image), at.Or(OfKey, null!), wrong, at.Node(From)!.At, at.Node(ByOperator)?.At,
-            WaveFormat.PlacesOf(at.Node(waveField)),
-            new Rollout(0, new NodeSet(0, []), SimTime.Zero + at.Get(From))
-            {
-                NotBefore = at.Has(NotBefore) ? new Height((ulong)at.Get(NotBefore)) : null,
-                Pace = pace,
-                AddsSwapDelay = at.Or(AddSwapDelay, false),
-                IsByOperator = isByOperator,
-                Waves = waves,
-                WaveTime = at.Or(WaveTime, SimDuration.Zero),
-                AwaitsPrevious = at.Or(AfterPrevious, false),
-                IsGated = gate is not null,
-                Check = gate?.Check ?? default,
-                SharesGate = gate?.IsShared ?? false,
-                MaxOfflinePerMillion = at.Has(MaxOffline) ? at.Get(MaxOffline) : null,
-                WaitsForCatchUp = at.Or(WaitFor, ImpliesCatchUp(at.Has(MaxOffline), gate)),
-                NeverPerMillion = at.Or(Never, 0),
-                WrongPerMillion = wrongShare,
-                Lead = at.Or(Lead, SimDuration.Zero),
-                Restarts = at.Or(Restart, true),
-            });
+        YamlScalar image = at.Get(Image);
+        WrittenSelector? nodes = at.Or(OfKey, null!);
+        // The image's index and the nodes are placeholders, until the planner resolves the names.
+        Rollout plan = new(Image: 0, new NodeSet(0, []), SimTime.Zero + at.Get(From))
+        {
+            NotBefore = at.Has(NotBefore) ? new Height((ulong)at.Get(NotBefore)) : null,
+            Pace = pace,
+            AddsSwapDelay = at.Or(AddSwapDelay, false),
+            IsByOperator = isByOperator,
+            Waves = waves,
+            WaveTime = at.Or(WaveTime, SimDuration.Zero),
+            AwaitsPrevious = at.Or(AfterPrevious, false),
+            IsGated = gate is not null,
+            Check = gate?.Check ?? default,
+            SharesGate = gate?.IsShared ?? false,
+            MaxOfflinePerMillion = at.Has(MaxOffline) ? at.Get(MaxOffline) : null,
+            WaitsForCatchUp = at.Or(WaitFor, ImpliesCatchUp(at.Has(MaxOffline), gate)),
+            NeverPerMillion = at.Or(Never, 0),
+            WrongPerMillion = wrongShare,
+            Lead = at.Or(Lead, SimDuration.Zero),
+            Restarts = at.Or(Restart, true),
+        };
+        return new WrittenRollout(image, nodes, wrong, at.Node(From)!.At, at.Node(ByOperator)?.At,
+            WaveFormat.PlacesOf(at.Node(waveField)), plan);
     }
 
     /// <summary>
@@ -175,7 +178,8 @@ internal static class RolloutFormat
         }
 
         RolloutGate? gate = at.Or(Gate, null);
-        if (at.Or(WaitFor, false) && !at.Has(MaxOffline) && gate is null && (waveCount == 0 || !at.Or(Restart, true)))
+        bool hasWavesOfRestarts = waveCount > 0 && at.Or(Restart, true);
+        if (at.Or(WaitFor, false) && !at.Has(MaxOffline) && gate is null && !hasWavesOfRestarts)
             throw at.Error("'wait-for' applies to 'max-offline', 'gate' and 'waves' of restarts; add one of them",
                 WaitFor);
         if (at.Or(Lead, SimDuration.Zero) > at.Get(From))

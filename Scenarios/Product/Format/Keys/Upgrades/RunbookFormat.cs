@@ -22,15 +22,15 @@ internal static class RunbookFormat
 
     private static readonly Field<SimDuration> FixAfter = new("fix-after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, MaxDelay),
-        "Time from the diagnosis of a bug to the fixed release. ASSUMPTION.", "2h");
+        "Time from the diagnosis of a bug to the fixed release. ASSUMPTION.", usual: "2h");
 
     private static readonly Field<SimDuration> SporkAfter = new("spork-after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, MaxDelay),
-        "Time from the decision to spork until operators have the new root. ASSUMPTION.", "150m");
+        "Time from the decision to spork until operators have the new root. ASSUMPTION.", usual: "150m");
 
     private static readonly Field<bool> Emergency = new("seal-without-approvals", Applies.Always, Scalars.Truth,
         "If verifiers reject results although every execution node ran the right version, operators first restart one "
-            + "consensus node with emergency sealing. It stays on for the rest of the run.", "false");
+            + "consensus node with emergency sealing. It stays on for the rest of the run.", usual: "false");
 
     private static readonly Field<bool> FixOld = new("fix-old-image", Applies.Always, Scalars.Truth,
         "Whether a bug that the first image shares with the release is fixed in both, so that the blocks before the "
@@ -46,10 +46,11 @@ internal static class RunbookFormat
 
     private static readonly MappedShape<string, WrittenRunbook?> Words = new(
         Scalars.OneOf("a recovery", [Word, "none"]),
-        (word, node) => word is Word ? new WrittenRunbook(node, new Runbook(0)) : null);
+        (word, node) => word is Word ? new WrittenRunbook(node, new Runbook(Release: 0)) : null);
 
     public static readonly Field<WrittenRunbook?> InStudy = new(Key, Applies.Always,
-        new EitherShape<WrittenRunbook?>("'runbook', 'none' or the runbook's times", Words, null, Times),
+        new EitherShape<WrittenRunbook?>(
+            "'runbook', 'none' or the runbook's times", scalar: Words, list: null, mapping: Times),
         "runbook: operators diagnose and repair outages and diverged nodes, and finish the upgrade. A run lasts "
             + "until the network is live again, for up to a day longer. A mapping does the same with other times. "
             + "Default none: a halt never ends.")
@@ -60,9 +61,11 @@ internal static class RunbookFormat
         YamlShape<IReadOnlyList<WrittenRecovery>> scripted)
     {
         return new EitherShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
-            $"'runbook', 'none' or {scripted.Expected}", ShapeOf(Words),
-            new MappedShape<IReadOnlyList<WrittenRecovery>, (IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
-                scripted, (list, _) => (list, null)), ShapeOf(Times));
+            $"'runbook', 'none' or {scripted.Expected}",
+            scalar: ShapeOf(Words),
+            list: new MappedShape<IReadOnlyList<WrittenRecovery>, (IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
+                scripted, (list, _) => (list, null)),
+            mapping: ShapeOf(Times));
 
         static YamlShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> ShapeOf(
             YamlShape<WrittenRunbook?> shape) =>
@@ -77,30 +80,41 @@ internal static class RunbookFormat
     /// <exception cref="ScenarioException">The upgrade does not lead from the first image to one other.</exception>
     public static WrittenUpgrade With(WrittenUpgrade upgrade, WrittenRunbook runbook)
     {
-        int[] planned = [.. upgrade.Releases.Select(writtenRelease => writtenRelease.Image)
-            .Concat(upgrade.Rollouts.Select(rollout => rollout.Image))
-            .Select(name => ImageName.IndexOf(name, upgrade.Images)).Append(upgrade.Strategy.Spork?.Image ?? 0)
-            .Where(image => image > 0).Distinct()];
-        if (planned.Length == 0 && upgrade.Strategy is RollingUpgrade) planned = FaultyInitialImages(upgrade);
-        if (planned is not [var release])
-            throw runbook.Text.At.Error("the runbook is for an upgrade from the first image to one other, and "
-                + (planned.Length == 0 ? "no release, rollout or spork names one; add one"
-                    : $"this one has {string.Join(", ", planned.Select(i => upgrade.Images[i].Name))}; keep one")
-                + ", or script the recovery as a list");
+        int release = ReleasedImage(upgrade, runbook);
         Runbook spec = runbook.Spec with { Release = release };
-        bool isRolling = upgrade.Strategy is RollingUpgrade, isFaulty = upgrade.ImageTexts[release].Bugs.Count > 0;
-        if (isFaulty && !isRolling)
-            (spec, upgrade) = (spec with { Fix = upgrade.Images.Count }, WithFix(upgrade, release));
+        bool isFaulty = upgrade.ImageTexts[release].Bugs.Count > 0;
+        if (upgrade.Strategy is not RollingUpgrade && isFaulty)
+        {
+            spec = spec with { Fix = upgrade.Images.Count };
+            upgrade = WithFix(upgrade, release);
+        }
+
         IReadOnlyList<WrittenBug> oldImageBugs = upgrade.ImageTexts[0].Bugs;
         bool fixesOld = runbook.FixesOldImage ?? oldImageBugs.Any(bug => bug.Value.Conditions is not null);
         if (isFaulty && oldImageBugs.Count > 0 && fixesOld)
         {
-            (spec, upgrade) = upgrade.Strategy is RollingUpgrade or HeightCoordinatedUpgrade or SporkUpgrade
-                ? (spec with { PreviousFix = upgrade.Images.Count }, WithFix(upgrade, 0))
-                : (spec with { PreviousFix = spec.Fix }, upgrade);
+            // Under other strategies, the release has the old rules too, so its fix also serves the old blocks.
+            bool needsOwnFix = upgrade.Strategy is RollingUpgrade or HeightCoordinatedUpgrade or SporkUpgrade;
+            spec = spec with { PreviousFix = needsOwnFix ? upgrade.Images.Count : spec.Fix };
+            if (needsOwnFix) upgrade = WithFix(upgrade, image: 0);
         }
 
         return upgrade with { Runbook = runbook with { Spec = spec } };
+    }
+
+    /// <summary>The index of the only image, besides the first, that releases, rollouts or a spork name.</summary>
+    private static int ReleasedImage(WrittenUpgrade upgrade, WrittenRunbook runbook)
+    {
+        IEnumerable<YamlScalar> names = upgrade.Releases.Select(release => release.Image)
+            .Concat(upgrade.Rollouts.Select(rollout => rollout.Image));
+        int[] planned = [.. names.Select(name => ImageName.IndexOf(name, upgrade.Images))
+            .Append(upgrade.Strategy.Spork?.Image ?? 0).Where(image => image > 0).Distinct()];
+        if (planned.Length == 0 && upgrade.Strategy is RollingUpgrade) planned = FaultyInitialImages(upgrade);
+        if (planned is [var only]) return only;
+        string problem = planned.Length == 0 ? "no release, rollout or spork names one; add one"
+            : $"this one has {string.Join(", ", planned.Select(i => upgrade.Images[i].Name))}; keep one";
+        throw runbook.Text.At.Error("the runbook is for an upgrade from the first image to one other, and "
+            + $"{problem}, or script the recovery as a list");
     }
 
     /// <summary>The faulty images that nodes have at the start of a downgrade to the first image.</summary>
@@ -150,8 +164,9 @@ internal static class RunbookFormat
     /// <summary>What the runbook assumes, in a sentence.</summary>
     public static string Assumptions(Runbook runbook, Func<SimDuration, string> format)
     {
-        var median = SimDuration.FromSeconds(
-            (long)Math.Round(new SimDuration(runbook.Alert.Diagnosis.Value(1UL << 63)).TotalSeconds));
+        const ulong MedianDraw = 1UL << 63;
+        SimDuration exactMedian = new(runbook.Alert.Diagnosis.Value(MedianDraw));
+        var median = SimDuration.FromSeconds((long)Math.Round(exactMedian.TotalSeconds));
         return $"the alert fires after {format(runbook.Alert.For)} without a seal or when a node fails, a diagnosis "
             + $"takes {format(median)} (median), a bug's fix {format(runbook.FixAfter)}, and a spork "
             + format(runbook.SporkAfter)
@@ -160,7 +175,7 @@ internal static class RunbookFormat
 
     private static WrittenRunbook Build(SectionReader at)
     {
-        Runbook defaults = new(0);
+        Runbook defaults = new(Release: 0);
         return new WrittenRunbook(at.Only(Times.Fields), defaults with
         {
             Alert = defaults.Alert with

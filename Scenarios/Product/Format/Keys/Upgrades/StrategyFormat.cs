@@ -99,24 +99,17 @@ internal static class StrategyFormat
             Ahead = "whose protocol state has a field for that version that nothing reads yet",
         },
         new("when-ready", "the next protocol version activates when enough consensus nodes signal support for it in "
-            + "their blocks", at =>
-        {
-            var strategy = new WhenReadyUpgrade(at.Or(Share, 900_000), (ulong)at.Or(Within, 1_000));
-            return _ => strategy;
-        })
+            + "their blocks", ReadWhenReady)
         {
             Keys = [Share, Within], Condition = ImageFormat.ForVersion,
             Ahead = "whose blocks carry no readiness signal, and whose execution does not depend on the protocol "
                 + "version yet",
         },
-        new("beacon-flag", "images contain both old and new rules, and version beacons select between them", at =>
+        new("beacon-flag", "images contain both old and new rules, and version beacons select between them",
+            ReadBeaconFlag)
         {
-            var strategy = new BeaconFlagUpgrade(at.Or(Flips, FlagFlip.WhenKnown));
-            return _ => strategy;
-        })
-        {
-            Keys = [Flips], Condition = ImageFormat.FromVersion, Ahead =
-                "where no execution rule depends on the beacon yet",
+            Keys = [Flips], Condition = ImageFormat.FromVersion,
+            Ahead = "where no execution rule depends on the beacon yet",
         },
         new("compiled-height", "the activation height is compiled into the image and is not on the chain",
             new CompiledHeightUpgrade())
@@ -130,14 +123,12 @@ internal static class StrategyFormat
         },
         Rolling,
         new("spork", "all nodes stop at a set time, and restart from the last sealed state with one image and a new "
-            + "epoch",
-            SporkFormat.Build)
-            { Keys = SporkFormat.Fields },
+            + "epoch", SporkFormat.Build) { Keys = SporkFormat.Fields },
     ];
 
     /// <summary>The strategy of an upgrade that names none.</summary>
     public static WrittenStrategy Default(SourcePosition at) =>
-        new(Rolling, at, _ => null, _ => new RollingUpgrade());
+        new(Rolling, at, Find: _ => null, Make: _ => new RollingUpgrade());
 
     public static Section<WrittenStrategy> SectionOf(IReadOnlyList<StrategyKind> kinds)
     {
@@ -162,6 +153,18 @@ internal static class StrategyFormat
         string[] keys = [.. foreign.Select(key => key.Key)];
         string all = keys.Length == 1 ? keys[0] : $"{string.Join(", ", keys[..^1])} and {keys[^1]}";
         throw at.Error($"only '{kind.Name}' supports {all}", foreign);
+    }
+
+    private static Func<IReadOnlyList<Image>, Strategy> ReadWhenReady(SectionReader section)
+    {
+        var strategy = new WhenReadyUpgrade(section.Or(Share, 900_000), (ulong)section.Or(Within, 1_000));
+        return _ => strategy;
+    }
+
+    private static Func<IReadOnlyList<Image>, Strategy> ReadBeaconFlag(SectionReader section)
+    {
+        var strategy = new BeaconFlagUpgrade(section.Or(Flips, FlagFlip.WhenKnown));
+        return _ => strategy;
     }
 
     private static Func<IReadOnlyList<Image>, Strategy> ReadHcu(SectionReader at)
@@ -216,7 +219,7 @@ internal static class RoleStopsFormat
     private static StopRange FromText(string text)
     {
         string[] ends = Regex.Split(Keyboard.Typed(text), Spellings.Dash);
-        if (ends.Length > 2) ends = [text];
+        if (ends.Length > 2) ends = [text]; // No range, so let the whole text fail as a number.
         var range = new StopRange(Number(ends[0], text), Number(ends[^1], text));
         return range.First <= range.Last
             ? range
@@ -250,7 +253,8 @@ internal static class SporkFormat
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(30 * 86_400)),
         "Under spork, the time from the stop of all nodes until the new root snapshot is available, which includes "
         + "the state's migration. Each node then bootstraps after its 'swap-delay'. ASSUMPTION: the default is the "
-        + "downtime of mainnet's spork of 2023-11-08; later ones took up to 19 h, and 30 min are planned.", "150m")
+        + "downtime of mainnet's spork of 2023-11-08; later ones took up to 19 h, and 30 min are planned.",
+        usual: "150m")
     { Label = "Spork preparation", Stops = "1m 5m 10m 30m 1h 150m 4h 8h 24h", IsOnlyIfWritten = true };
 
     /// <summary>The spork's keys, which no other strategy uses.</summary>

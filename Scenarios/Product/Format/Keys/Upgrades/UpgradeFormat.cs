@@ -9,13 +9,14 @@ internal static class UpgradeFormat
 {
     private static readonly Field<IReadOnlyList<WrittenImage>> Images = new("images", Applies.Always,
         new ListShape<WrittenImage>("a list of at least one image", ImageFormat.Section, 1, 100),
-        "The builds of the node software. All nodes start with the first, unless 'initial' assigns another.", true);
+        "The builds of the node software. All nodes start with the first, unless 'initial' assigns another.",
+        isRequired: true);
 
     private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
-        "The name of the image.", true);
+        "The name of the image.", isRequired: true);
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
-        "The nodes that start with it.", true);
+        "The nodes that start with it.", isRequired: true);
 
     private static readonly Field<long> Chance = new("chance", Applies.Always, Scalars.Percent,
         "Probability that each of these nodes starts with it, drawn per node and seed. Default 100%.");
@@ -29,7 +30,8 @@ internal static class UpgradeFormat
         "Nodes that start with an image other than the first. If two entries select a node, the last applies.");
 
     private static readonly Field<SimDuration> At = new("at", Applies.Always,
-        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)), "When the image is released.", true);
+        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)), "When the image is released.",
+        isRequired: true);
 
     private static readonly Field<IReadOnlyList<WrittenRelease>> Releases = new("releases", Applies.Always,
         new ListShape<WrittenRelease>("a list of releases", new Section<WrittenRelease>("a release", [Image, At],
@@ -101,7 +103,8 @@ internal static class UpgradeFormat
 
         WrittenUpgrade upgrade = new(at.At, images, strategy,
             at.Or(Initial, []), at.Or(Releases, []), at.Or(Rollouts, []), at.Or(Mistakes, []),
-            at.Or(Operators, new WrittenOperator(OperatorSpec.Assumed, [], null, null)), at.Or(Specified, []))
+            at.Or(Operators, new WrittenOperator(OperatorSpec.Assumed, Roles: [], AsleepAt: null, MigrationAt: null)),
+            at.Or(Specified, []))
         {
             Recoveries = at.Or(Recovery, default).Scripts ?? [],
             DrawsChunksByHeight = at.Or(AffectedChunks, false),
@@ -139,9 +142,8 @@ internal static class UpgradeFormat
 }
 
 /// <summary>The parsed <c>upgrade</c> section, with node selectors not yet resolved.</summary>
-/// <param name="ImageTexts">The images.</param>
+/// <param name="ImageTexts">The images as written, with source positions; runs use <see cref="Images"/>.</param>
 /// <param name="Initial">Initial images; unlisted nodes start with the first image.</param>
-/// <param name="Releases">When images are released.</param>
 /// <param name="Acts">Operator actions outside rollouts.</param>
 /// <param name="WrittenOperator">Operator response times.</param>
 /// <param name="Specified">Which image defines the correct result, by height or version.</param>
@@ -154,28 +156,28 @@ internal sealed record WrittenUpgrade(
     /// <summary>What operators do about incidents.</summary>
     public IReadOnlyList<WrittenRecovery> Recoveries { get; init; } = [];
 
-    /// <inheritdoc cref="UpgradeSpec.Runbook"/>
+    /// <summary>The runbook that operators follow instead of scripted recoveries; null for none.</summary>
     internal WrittenRunbook? Runbook { get; init; }
 
-    /// <inheritdoc cref="UpgradeSpec.Drain"/>
+    /// <summary>How operators wait for the old blocks to be sealed at the boundary; null if they do not.</summary>
     internal WrittenDrain? Drain { get; init; }
 
-    /// <inheritdoc cref="UpgradeSpec.Late"/>
+    /// <summary>The operators who are late; null for none.</summary>
     internal WrittenLate? Late { get; init; }
 
     /// <summary>The settings for the rollouts' procedures.</summary>
     internal IReadOnlyList<ProcedureSetting> ProcedureSettings { get; init; } = [];
 
-    /// <inheritdoc cref="UpgradeSpec.HasNetworkReference"/>
+    /// <summary>Whether the network's own results define the correct rules, instead of <see cref="Specified"/>.</summary>
     internal bool HasNetworkReference { get; init; }
 
-    /// <inheritdoc cref="UpgradeSpec.DrawsChunksByHeight"/>
+    /// <summary>Whether affected chunks are drawn by height and index, instead of by block ID.</summary>
     internal bool DrawsChunksByHeight { get; init; }
 
-    /// <inheritdoc cref="UpgradeSpec.CountsCriticalChunks"/>
+    /// <summary>Whether runs count the chunks that would halt sealing if they changed, for the halt risk.</summary>
     internal bool CountsCriticalChunks { get; init; }
 
-    /// <inheritdoc cref="UpgradeSpec.RealTime"/>
+    /// <summary>The blocks that time compression leaves in real time; null for none.</summary>
     internal RealTimeHeights? RealTime { get; init; }
 
     /// <summary>The images before time compression raised their shares; null without compression.</summary>
@@ -197,7 +199,6 @@ internal sealed record WrittenInitial(YamlScalar Image, WrittenSelector Nodes)
 
 /// <summary>The release of an image.</summary>
 /// <param name="AtAt">The source position of the time.</param>
-/// <param name="At">The release time.</param>
 internal sealed record WrittenRelease(YamlScalar Image, SourcePosition AtAt, SimTime At);
 
 /// <summary>A parsed rollout.</summary>
@@ -217,9 +218,7 @@ internal sealed record WrittenRollout(
 
 /// <summary>A parsed operator action.</summary>
 /// <param name="Kind">The value of <c>act</c>.</param>
-/// <param name="Nodes">The target nodes.</param>
 /// <param name="AtAt">The source position of the time.</param>
-/// <param name="At">Its time.</param>
 /// <param name="Image">The image, if it has one.</param>
 /// <param name="From">The node whose disk is cloned, if any.</param>
 /// <param name="Make">Builds the action from the resolved nodes, image and source node.</param>
@@ -227,7 +226,7 @@ internal sealed record WrittenAct(
     string Kind, WrittenSelector Nodes, SourcePosition AtAt, SimTime At, YamlScalar? Image, YamlScalar? From,
     Func<NodeSet, int?, int?, OperatorAct> Make)
 {
-    /// <summary>Whether the action restarts its target nodes.</summary>
+    /// <summary>Whether the action restarts its target nodes, whichever they are.</summary>
     public bool Restarts => Make(new NodeSet(0, []), 0, 0).Restarts;
 }
 
@@ -249,18 +248,17 @@ internal static class ActFormat
         + "on, run this image instead of one with the same version that needs a newer `schema`. crash: restart with "
         + "the image on disk. restore-backup: restore the disk from an earlier time. clone-database: replace the disk "
         + "with a copy of another node's.",
-        true);
+        isRequired: true);
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
-        "The nodes to act on.", true);
+        "The nodes to act on.", isRequired: true);
 
     private static readonly ScalarShape<SimDuration> Time = Scalars.Duration(SimDuration.Zero, Year);
 
     private static readonly Field<SimDuration> At = new("at", Applies.Always,
-        new ScalarShape<SimDuration>(Time.Expected, text => text.Contains("..")
-            ? throw new FormatException($"'{text}' is a period, but an action has one time; for random times write "
-                + "'restores: { every: 1h, backup-age: 1m..6m }' or 'crash-every: 30m' under 'operators'")
-            : Time.Parse(text), () => Time.Schema(isPartial: false), Time.Allowed, Time.TextOf), "When.", true);
+        new ScalarShape<SimDuration>(
+            Time.Expected, ParseTime, () => Time.Schema(isPartial: false), Time.Allowed, Time.TextOf),
+        "When.", isRequired: true);
 
     private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
         "The image. Optional for restore-backup and clone-database, which otherwise keep the image on disk.");
@@ -274,6 +272,11 @@ internal static class ActFormat
 
     public static readonly Section<WrittenAct> Section = new("an operator action",
         [Act, OfKey, At, Image, Backup, From], Build);
+
+    private static SimDuration ParseTime(string text) => text.Contains("..")
+        ? throw new FormatException($"'{text}' is a period, but an action has one time; for random times write "
+            + "'restores: { every: 1h, backup-age: 1m..6m }' or 'crash-every: 30m' under 'operators'")
+        : Time.Parse(text);
 
     private static WrittenAct Build(SectionReader at)
     {
@@ -326,7 +329,7 @@ internal static class SpecifiedFormat
     private const long MaxHeight = 1_000_000_000_000;
 
     private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
-        "The name of the image.", true);
+        "The name of the image.", isRequired: true);
 
     private static readonly Field<long> FromHeight = new("from-height", Applies.Always, Scalars.Whole(0, MaxHeight),
         "From this height on.");
@@ -340,8 +343,11 @@ internal static class SpecifiedFormat
     public static readonly ListShape<WrittenSpecified> Shape =
         new("a list of at least one change", Section, 1, 100);
 
-    private static WrittenSpecified Build(SectionReader at) => at.Has(FromHeight) == at.Has(FromVersion)
-        ? throw at.At.Error("write either 'from-height' or 'from-protocol-version'")
-        : new WrittenSpecified(at.Get(Image), at.Has(FromHeight) ? new Height((ulong)at.Get(FromHeight)) : null,
+    private static WrittenSpecified Build(SectionReader at)
+    {
+        if (at.Has(FromHeight) == at.Has(FromVersion))
+            throw at.At.Error("write either 'from-height' or 'from-protocol-version'");
+        return new WrittenSpecified(at.Get(Image), at.Has(FromHeight) ? new Height((ulong)at.Get(FromHeight)) : null,
             (ulong)at.Or(FromVersion, 0));
+    }
 }

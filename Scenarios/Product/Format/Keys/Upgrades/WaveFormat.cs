@@ -31,8 +31,9 @@ internal static class WaveFormat
     public static YamlShape<IReadOnlyList<Wave>> ShapeOf(IReadOnlyList<WaveKind> kinds)
     {
         Field[] keys = [.. kinds.Select(kind => kind.Key)];
-        Section<Wave> section = new("a wave", [.. keys, Soak], at => kinds.First(kind => at.Has(kind.Key))
-            .Read(at, at.Or(Soak, SimDuration.Zero)), keys);
+        Wave ReadWave(SectionReader wave) =>
+            kinds.First(kind => wave.Has(kind.Key)).Read(wave, wave.Or(Soak, SimDuration.Zero));
+        Section<Wave> section = new("a wave", [.. keys, Soak], ReadWave, exactlyOne: keys);
         return new MappedShape<IReadOnlyList<Wave>, IReadOnlyList<Wave>>(
             new ListShape<Wave>("a list of waves", section, 1, 10_000), RejectMoreThanAll);
     }

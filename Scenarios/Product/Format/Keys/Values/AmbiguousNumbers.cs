@@ -16,12 +16,15 @@ internal static class AmbiguousNumbers
     /// </summary>
     private const double LatencyMargin = 0.25;
 
-    public static IEnumerable<string> Notes(YamlMapping? scenario) => scenario is null ? [] :
-    [
-        .. ((scenario.Find("margins") as YamlMapping)?.Entries ?? []).SelectMany(OfMargin),
-        .. Under(scenario, "expect").Concat(Under(scenario, "limits")).Concat(Under(scenario, "map", "outcome"))
-            .Concat(Under(scenario, "grid", "scoreboard", "all")).SelectMany(OfBounds),
-    ];
+    /// <summary>The warnings for a scenario's equivalence margins, and for its bounds on metrics.</summary>
+    public static IEnumerable<string> Notes(YamlMapping? scenario)
+    {
+        if (scenario is null) return [];
+        IEnumerable<YamlEntry> margins = (scenario.Find("margins") as YamlMapping)?.Entries ?? [];
+        IEnumerable<YamlMapping> bounds = Under(scenario, "expect").Concat(Under(scenario, "limits"))
+            .Concat(Under(scenario, "map", "outcome")).Concat(Under(scenario, "grid", "scoreboard", "all"));
+        return [.. margins.SelectMany(OfMargin), .. bounds.SelectMany(OfBounds)];
+    }
 
     private static IEnumerable<string> OfMargin(YamlEntry entry)
     {

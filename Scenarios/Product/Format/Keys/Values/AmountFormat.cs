@@ -38,6 +38,7 @@ internal sealed class BoundShape : YamlShape<double>
     public override string Allowed =>
         "a number in the metric's unit, a duration such as 20s, or a percentage such as 5%";
 
+    /// <summary>Whether a value starts like a number and ends in a unit, as <c>20s</c> and <c>5%</c> do.</summary>
     public static bool HasUnit(YamlNode node) =>
         node is YamlScalar { Text: var text } && Regex.IsMatch(Keyboard.Typed(text), "^[-+0-9.,].*[%A-Za-zµ]\\z");
 
@@ -61,6 +62,7 @@ internal static class AmountFormat
     private static readonly string Pattern =
         $@"{GoDuration.Pattern}|^\d+(\.\d+)?%$|^\d+(\.\d+)?$";
 
+    /// <summary>A metric's name. Names of earlier releases, and names with a period, are accepted too.</summary>
     private static readonly ScalarShape<string> WholeRunMetric = Scalars.OneOf("a metric",
         [.. MetricCatalogue.Known.Append(PeriodMetrics.RecoveryLength).Select(metric => metric.Name)],
         [
@@ -88,8 +90,7 @@ internal static class AmountFormat
         {
             if (!text.EndsWith('%') && metric.Unit is "s")
                 return TypedDuration.Parse(text).Nanoseconds / (double)SimDuration.NanosecondsPerSecond;
-            if (text.EndsWith('%') && Whole(metric) is { } whole)
-                return SignedMillionths(text) / (1e6 / whole);
+            if (text.EndsWith('%') && Whole(metric) is { } whole) return SignedMillionths(text) / (1e6 / whole);
         }
         catch (FormatException e)
         {
@@ -121,11 +122,17 @@ internal static class AmountFormat
         string[] words =
             [.. text.Split('-', ' ', '_').Select(word => word is "p50" ? "median" : word)
                 .Order(StringComparer.Ordinal)];
-        return MetricCatalogue.All.FirstOrDefault(metric => phrase == KeyMetricText.Heading(metric.Name))
-            ?? MetricCatalogue.All.FirstOrDefault(metric =>
-                metric.DisplayName.Split(' ').Order(StringComparer.Ordinal).SequenceEqual(words))
-            ?? MetricCatalogue.All.FirstOrDefault(metric => metric.IsHeadline && phrase.Contains(' ')
-                && $" {metric.DisplayName}".EndsWith($" {phrase}", StringComparison.OrdinalIgnoreCase));
+        return MetricCatalogue.All.FirstOrDefault(HasHeading)
+            ?? MetricCatalogue.All.FirstOrDefault(HasSameWords)
+            ?? MetricCatalogue.All.FirstOrDefault(IsHeadlineEndingInPhrase);
+
+        bool HasHeading(MetricDefinition metric) => phrase == KeyMetricText.Heading(metric.Name);
+
+        bool HasSameWords(MetricDefinition metric) =>
+            metric.DisplayName.Split(' ').Order(StringComparer.Ordinal).SequenceEqual(words);
+
+        bool IsHeadlineEndingInPhrase(MetricDefinition metric) => metric.IsHeadline && phrase.Contains(' ')
+            && $" {metric.DisplayName}".EndsWith($" {phrase}", StringComparison.OrdinalIgnoreCase);
     }
 
     private static string Advice(MetricDefinition metric) =>
@@ -138,15 +145,19 @@ internal static class AmountFormat
             new JsonObject { ["type"] = "number", ["minimum"] = 0 }),
     }.Also($"(?!-){Spellings.Duration}");
 
-    private static long SignedMillionths(string text) =>
-        (text[0] is '-' ? -1 : 1) * Quantity.WithUnit(text[0] is '-' or '+' ? text[1..] : text, Quantity.Shares, "1%");
+    private static long SignedMillionths(string text)
+    {
+        string unsigned = text[0] is '-' or '+' ? text[1..] : text;
+        long millionths = Quantity.WithUnit(unsigned, Quantity.Shares, "1%");
+        return text[0] is '-' ? -millionths : millionths;
+    }
 
     private static Amount Share(string text) =>
-        new(text, Quantity.WithUnit(text, Quantity.Shares, "1%") / 1e6, false, true);
+        new(text, Quantity.WithUnit(text, Quantity.Shares, "1%") / 1e6, IsDuration: false, IsShare: true);
 
     private static Amount Plain(string text) => Numeral.Plain(text) is not null
-        ? new Amount(text, Quantity.Scaled(text, 1_000_000) / 1e6, false, false)
-        : new Amount(text, Seconds(text), true, false);
+        ? new Amount(text, Quantity.Scaled(text, 1_000_000) / 1e6, IsDuration: false, IsShare: false)
+        : new Amount(text, Seconds(text), IsDuration: true, IsShare: false);
 
     private static double Seconds(string text)
     {

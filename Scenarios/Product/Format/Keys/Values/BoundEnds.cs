@@ -28,7 +28,7 @@ internal sealed record BoundEnd(string Key, YamlScalar Written, YamlScalar Amoun
         @"^(?<number>[-+0-9.,]+) *(?:(?<points>pp)|% *relative)\z",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
 
-    /// <summary>Whether it says that its side has no bound.</summary>
+    /// <summary>Whether it is the word <c>none</c>, which leaves this side of the range unbounded.</summary>
     public bool IsOpen => Written.Text is Field.None;
 
     public bool IsPercentage => Amount.Text.EndsWith('%');
@@ -44,7 +44,7 @@ internal sealed record BoundEnd(string Key, YamlScalar Written, YamlScalar Amoun
             parts["points"].Success ? PercentKind.Points : PercentKind.Relative);
     }
 
-    /// <summary>Whether some ends are percentages of the reference's value.</summary>
+    /// <summary>Whether an entry's ends are percentages of the value of the reference set (<c>than</c>). A zero fits both kinds.</summary>
     /// <exception cref="ScenarioException">They do not fit the metric, or each other.</exception>
     public static bool AreRelative(IEnumerable<BoundEnd> all, MetricDefinition metric, bool hasReference)
     {
@@ -56,7 +56,7 @@ internal sealed record BoundEnd(string Key, YamlScalar Written, YamlScalar Amoun
             $"'{other.Text}' and '{relative.Written.Text}' have different units; write an entry for each");
     }
 
-    /// <summary>What a metric's amounts are, other than percentages.</summary>
+    /// <summary>What to write for a metric instead of a percentage: "a duration" or "a number".</summary>
     public static string AmountOf(MetricDefinition metric) => metric.Unit is "s" ? "a duration" : "a number";
 
     private bool IsRelative(MetricDefinition metric) =>
@@ -105,8 +105,9 @@ internal sealed class BoundEndShape(YamlShape amount, bool isSide) : YamlShape<Y
 
     public override YamlNode Read(YamlNode node)
     {
-        BoundEnd? end = node is YamlScalar written ? BoundEnd.Of("", written) : null;
-        if (!isSide || end is not { IsOpen: true }) amount.Check(end?.Amount ?? node);
+        BoundEnd? end = node is YamlScalar written ? BoundEnd.Of(key: "", written) : null;
+        bool isOpenSide = isSide && end is { IsOpen: true };
+        if (!isOpenSide) amount.Check(end?.Amount ?? node);
         return node;
     }
 }

@@ -35,29 +35,37 @@ internal static class DecimalCommas
         }
     }
 
+    /// <summary>The suspect lists at or below a node, each with that node rewritten with decimal points.</summary>
+    /// <param name="seen">The lists and mappings already searched, which YAML aliases can repeat.</param>
     private static IEnumerable<Suspect> Search(YamlNode node, string path, HashSet<YamlNode> seen) => node switch
     {
         YamlScalar scalar => FindAll(Split(scalar), path),
         _ when !seen.Add(node) => [],
-        YamlMapping mapping => mapping.Entries.SelectMany(entry => Search(entry.Value, $"{path}/{entry.Key.Text}", seen)
-            .Select(suspect => suspect with { WithPoints = mapping.With(entry.Key.Text, suspect.WithPoints) })),
-        YamlList list => FindAll(list, path).Concat(list.Items.Index().Where(entry => entry.Item is not YamlScalar)
-            .SelectMany(entry => Search(entry.Item, path, seen).Select(suspect => suspect with
-            {
-                WithPoints = new YamlList(list.At,
-                    [.. list.Items.Select((item, i) => i == entry.Index ? suspect.WithPoints : item)]),
-            }))),
+        YamlMapping mapping =>
+            from entry in mapping.Entries
+            from suspect in Search(entry.Value, $"{path}/{entry.Key.Text}", seen)
+            select suspect with { WithPoints = mapping.With(entry.Key.Text, suspect.WithPoints) },
+        YamlList list => FindAll(list, path).Concat(
+            from entry in list.Items.Index()
+            where entry.Item is not YamlScalar
+            from suspect in Search(entry.Item, path, seen)
+            select suspect with { WithPoints = WithItem(list, entry.Index, suspect.WithPoints) }),
         _ => [],
     };
+
+    private static YamlList WithItem(YamlList list, int index, YamlNode replacement) =>
+        new(list.At, [.. list.Items.Select((item, i) => i == index ? replacement : item)]);
 
     /// <summary>
     /// Splits a list without brackets, such as <c>1%, 2,5%</c>, at its commas. Empty if no comma is followed by a
     /// space.
     /// </summary>
-    private static YamlList Split(YamlScalar scalar) => new(scalar.At,
-        !scalar.Text.Contains(", ") ? []
-        : [.. Regex.Matches(scalar.Text, "[^, ][^,]*")
-            .Select(part => new YamlScalar(scalar.At.Right(part.Index), part.Value, false, IsVerbatim: true))]);
+    private static YamlList Split(YamlScalar scalar)
+    {
+        if (!scalar.Text.Contains(", ")) return new(scalar.At, []);
+        return new(scalar.At, [.. Regex.Matches(scalar.Text, "[^, ][^,]*").Select(part =>
+            new YamlScalar(scalar.At.Right(part.Index), part.Value, IsQuoted: false, IsVerbatim: true))]);
+    }
 
     private static IEnumerable<Suspect> FindAll(YamlList list, string path)
     {
@@ -78,9 +86,9 @@ internal static class DecimalCommas
             }
         }
 
-        return pairs.Count == 0 || IsSeries(list) ? []
-            : [new Suspect($"{path} {string.Join(' ', withPoints.OfType<YamlScalar>().Select(scalar => scalar.Text))}",
-                pairs, list with { Items = withPoints })];
+        if (pairs.Count == 0 || IsSeries(list)) return [];
+        string values = string.Join(' ', withPoints.OfType<YamlScalar>().Select(scalar => scalar.Text));
+        return [new Suspect(Key: $"{path} {values}", pairs, list with { Items = withPoints })];
     }
 
     /// <summary>Whether the list has no spaces and is strictly monotonic, like <c>[2,3,4]</c>.</summary>

@@ -13,7 +13,7 @@ internal static class Distributions
     private const long LargestRatio = 1_000;
     private const int MaxCached = 1_000;
 
-    /// <summary>The tables made so far. Each takes 16 KB, and a sweep reads the same ones for every set.</summary>
+    /// <summary>The quantile tables made so far, by kind and parameters. Each takes 16 KB, and a sweep reads the same ones for every set.</summary>
     private static readonly ConcurrentDictionary<(string Kind, long First, double Second), Quantiles> Tables = new();
 
     /// <summary>A distribution of durations, in nanoseconds.</summary>
@@ -48,14 +48,15 @@ internal static class Distributions
             "Exponential with this mean.");
         Field<Quantiles> lognormal = new("lognormal", Applies.Always, Lognormal(amount, widestSigma),
             "Lognormal, given by its median and the standard deviation of its logarithm.");
-        Section<Quantiles> form = new("a distribution", [uniform, exponential, lognormal],
-            at => at.Has(uniform) ? at.Get(uniform)
-                : at.Has(exponential) ? at.Get(exponential) : at.Get(lognormal),
-            uniform, exponential, lognormal);
+        Field<Quantiles>[] kinds = [uniform, exponential, lognormal];
+        Section<Quantiles> form = new("a distribution", kinds, at => at.Get(kinds.First(at.Has)), exactlyOne: kinds);
         MappedShape<long, Quantiles> constant = new(amount,
-            (value, _) => Constant(value),
-            cost => cost.IsConstant ? cost.Min : throw new NotSupportedException("this is no constant"));
-        return new EitherShape<Quantiles>(expected, constant, null, form) { Advice = node => AsUniform(node, amount) };
+            map: (value, _) => Constant(value),
+            back: cost => cost.IsConstant ? cost.Min : throw new NotSupportedException("this is no constant"));
+        return new EitherShape<Quantiles>(expected, scalar: constant, list: null, mapping: form)
+        {
+            Advice = node => AsUniform(node, amount),
+        };
     }
 
     private static Quantiles Cached(string kind, long first, double second, Func<Quantiles> make)

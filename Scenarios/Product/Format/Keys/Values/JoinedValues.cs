@@ -9,24 +9,29 @@ internal static class JoinedValues
     /// <summary>The maximum number of values examined, since each one reparses the scenario.</summary>
     private const int MaxValues = 20;
 
-    /// <remarks>A value gets no note if its key takes any text, or splits it into a list.</remarks>
     public static IEnumerable<string> Notes(YamlMapping scenario) =>
-        from suspect in Search(scenario, false, node => node, new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
-            .Take(MaxValues)
-        where !DecimalCommas.IsValid(suspect.Replaced(suspect.Value with { Text = "1 word" }))
-            && !(suspect.Value.Text.Contains(", ")
-                && DecimalCommas.IsValid(suspect.Replaced(Yaml.List(suspect.Value.Text.Split(", ")))))
+        from suspect in Search(scenario, isInList: false, replaced: node => node,
+            seen: new HashSet<YamlNode>(ReferenceEqualityComparer.Instance)).Take(MaxValues)
+        where !KeyTakesAnyText(suspect) && !KeySplitsAtCommas(suspect)
         select $"{suspect.Value.At}: '{suspect.Value.Text}' is read as one value, {suspect.Read}; write that, or "
             + (suspect.IsInList ? "a comma between the values" : "list several values in brackets, as under 'sweep'");
 
+    private static bool KeyTakesAnyText(Suspect suspect) =>
+        DecimalCommas.IsValid(suspect.Replaced(suspect.Value with { Text = "1 word" }));
+
+    private static bool KeySplitsAtCommas(Suspect suspect) => suspect.Value.Text.Contains(", ")
+        && DecimalCommas.IsValid(suspect.Replaced(Yaml.List(suspect.Value.Text.Split(", "))));
+
+    /// <summary>The suspect values at or below a node.</summary>
+    /// <param name="replaced">Gives the scenario with another node in this node's place.</param>
     private static IEnumerable<Suspect> Search(
         YamlNode node, bool isInList, Func<YamlNode, YamlNode> replaced, HashSet<YamlNode> seen) => node switch
         {
             YamlScalar text => ReadingOf(text.Text, isInList) is { } read ? [new(text, read, isInList, replaced)] : [],
             _ when !seen.Add(node) => [],
             YamlMapping mapping => mapping.Entries.SelectMany(entry =>
-                Search(entry.Value, false, other => replaced(mapping.With(entry.Key.Text, other)), seen)),
-            YamlList list => list.Items.SelectMany((item, i) => Search(item, true, other =>
+                Search(entry.Value, isInList: false, other => replaced(mapping.With(entry.Key.Text, other)), seen)),
+            YamlList list => list.Items.SelectMany((item, i) => Search(item, isInList: true, other =>
                 replaced(list with { Items = [.. list.Items.Take(i), other, .. list.Items.Skip(i + 1)] }), seen)),
             _ => [],
         };
@@ -36,16 +41,17 @@ internal static class JoinedValues
     /// </summary>
     private static string? ReadingOf(string text, bool isInList)
     {
-        if (text is not [>= '0' and <= '9' or '.', ..] || !Regex.IsMatch(text, @"[\s,]\.?[0-9]")) return null;
-        if (isInList && Regex.IsMatch(text, @"^[0-9]{1,3}( [1-9][0-9]{2})+ ?\p{L}*\z"))
-            return text.Replace(" ", "");
+        bool hasSeveralNumbers = text is [>= '0' and <= '9' or '.', ..] && Regex.IsMatch(text, @"[\s,]\.?[0-9]");
+        if (!hasSeveralNumbers) return null;
+        const string SpaceBetweenThousands = @"^[0-9]{1,3}( [1-9][0-9]{2})+ ?\p{L}*\z";
+        if (isInList && Regex.IsMatch(text, SpaceBetweenThousands)) return text.Replace(" ", "");
         try
         {
+            // In one duration, each term has a smaller unit than the one before, and is less than one of that unit.
             (string Text, SimDuration Unit)[] terms = TypedDuration.Terms(text);
-            return terms.Zip(terms.Skip(1)).Any(pair => isInList || pair.Second.Unit >= pair.First.Unit
-                || TypedDuration.Parse(pair.Second.Text) >= pair.First.Unit)
-                ? Scalars.Short(GoDuration.Format(TypedDuration.Parse(text)))
-                : null;
+            bool mayBeSeveral = terms.Zip(terms.Skip(1)).Any(pair => isInList || pair.Second.Unit >= pair.First.Unit
+                || TypedDuration.Parse(pair.Second.Text) >= pair.First.Unit);
+            return mayBeSeveral ? Scalars.Short(GoDuration.Format(TypedDuration.Parse(text))) : null;
         }
         catch (FormatException)
         {

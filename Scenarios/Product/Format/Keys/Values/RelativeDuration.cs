@@ -9,6 +9,7 @@ namespace FlowSim.Scenarios.Format;
 /// <remarks>The referenced parameter may differ between sets, so <see cref="In"/> resolves the value per set.</remarks>
 internal sealed class RelativeDuration(SimDuration min, SimDuration max) : YamlShape<SimDuration>
 {
+    /// <summary>Captures a parameter's name, and optionally a sign and an offset.</summary>
     private const string Pattern = @"^([a-z][a-z-]*)(?: *([+-]) *([0-9.].*))?$";
 
     private readonly ScalarShape<SimDuration> absolute = Scalars.Duration(min, max);
@@ -56,8 +57,6 @@ internal sealed class RelativeDuration(SimDuration min, SimDuration max) : YamlS
     }
 
     /// <summary>Resolves a set's relative durations to absolute ones.</summary>
-    /// <param name="written">The set's parameters.</param>
-    /// <param name="targetView">The set's target view time.</param>
     /// <exception cref="ScenarioException">A reference is unknown or circular.</exception>
     public static YamlMapping In(YamlMapping written, SimDuration targetView)
     {
@@ -71,6 +70,7 @@ internal sealed class RelativeDuration(SimDuration min, SimDuration max) : YamlS
             ],
         };
 
+        // 'dependents' are the keys being resolved that led here, to detect a cycle.
         SimDuration Resolve(string key, YamlNode reference, IReadOnlyList<string> dependents)
         {
             if (key == EpochFormat.TargetViewTime.Key) return targetView;
@@ -101,7 +101,7 @@ internal sealed class RelativeDuration(SimDuration min, SimDuration max) : YamlS
     private static YamlScalar AsScalar(YamlEntry entry, SimDuration value) =>
         new(entry.Value.At, GoDuration.Format(value), IsQuoted: false);
 
-    /// <summary>Parses a relative duration into reference and offset; null for an absolute one.</summary>
+    /// <summary>Splits <c>target-view-time - 10ms</c> into the parameter (To), whether the sign is minus, and the offset (By); null for an absolute duration.</summary>
     internal static (string To, bool IsLess, YamlScalar? By)? Relation(YamlNode node)
     {
         if (node is not YamlScalar scalar) return null;

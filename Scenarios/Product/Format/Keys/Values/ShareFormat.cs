@@ -11,14 +11,15 @@ internal static class ShareFormat
 
     private const long Million = 1_000_000;
 
-    /// <summary>A bare <c>1</c> is rejected as ambiguous.</summary>
+    /// <summary>A share. A bare <c>1</c> is rejected, as it could mean 1% or 100%.</summary>
     public static readonly ScalarShape<long> Share =
         new("a share such as 1% or 0.01", text => Parse(text, 0.999999m), () => Schema(0.999999));
 
-    /// <summary>A bare <c>1</c> means certainty.</summary>
+    /// <summary>A probability, for which a bare <c>1</c> means certainty.</summary>
     public static readonly ScalarShape<long> Probability =
         new("a probability such as 40% or 0.4", text => Parse(text, 1), () => Schema(1));
 
+    /// <summary>A <see cref="Share"/> whose error for a list advises a sweep.</summary>
     public static readonly ScalarShape<long> OfChunks =
         new(Share.Expected, Share.Parse, () => Share.Schema(isPartial: false))
         {
@@ -34,6 +35,7 @@ internal static class ShareFormat
             new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = max }),
     };
 
+    /// <summary>Parses a fraction. Anything else goes to the parser of percentages, which also reports the errors.</summary>
     private static long Parse(string text, decimal max)
     {
         if (Numeral.Plain(text) is not { } plain
