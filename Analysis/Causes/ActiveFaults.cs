@@ -4,10 +4,10 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Finds the scenario's faults that disturb the nodes for which a stage waits.</summary>
+/// <summary>Finds which of the scenario's faults may explain a stall, because they disturb the nodes for which the stalled stage waits.</summary>
 internal static class ActiveFaults
 {
-    /// <summary>The faults at some nodes, and on their links with the roles that they need.</summary>
+    /// <summary>The kinds of fault that slow the given nodes, or affect their links to nodes of the peer roles.</summary>
     public static FaultKinds Around(RunSpec spec, SimTime at, int[] nodes, params Role[] peers)
     {
         FaultKinds found = FaultKinds.None;
@@ -25,7 +25,7 @@ internal static class ActiveFaults
             nodes.Any(ownNodes.Contains) && other.Members.ToArray().Any(node => peers.Contains(spec.Nodes[node].Role));
     }
 
-    /// <summary>Whether a fault of a kind that a sample names was active then, and has ended since.</summary>
+    /// <summary>Whether a fault that was blamed when a stall was sampled has ended since.</summary>
     public static bool HaveEnded(RunSpec spec, StallSample sample, SimTime now)
     {
         return spec.LinkFaults.Any(fault => HasEnded(KindOf(fault), fault.During))
@@ -35,7 +35,7 @@ internal static class ActiveFaults
             && IsRecent(during, sample.At) && !IsRecent(during, now);
     }
 
-    /// <summary>A short fault can begin a stall, and end before the first sample.</summary>
+    /// <summary>A fault that has just ended counts too, as a short one can begin a stall and end before the first sample.</summary>
     private static bool IsRecent(Window during, SimTime at) =>
         during.From <= at && at - during.Until < StallTracker.Onset;
 

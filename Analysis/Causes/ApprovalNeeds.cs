@@ -2,13 +2,13 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>How many approvals each consensus node requires of the results that a finalized block includes.</summary>
+/// <summary>How many approvals each consensus node requires to seal the results that a finalized block includes. Nodes can differ in that, and operators can change it with <c>set-config</c>.</summary>
 /// <remarks>A node fixes the number when the block's child arrives, which also finalizes the block's parent.</remarks>
 internal sealed class ApprovalNeeds(RunSpec spec)
 {
     private readonly NodeSettings settings = new(spec);
 
-    /// <summary>The first finalization after each live change.</summary>
+    /// <summary>The first finalization after each <c>set-config</c>.</summary>
     private readonly List<(Height Height, SimTime At)> marks = [];
 
     private bool hasChanged;
@@ -25,18 +25,19 @@ internal sealed class ApprovalNeeds(RunSpec spec)
         hasChanged = false;
     }
 
-    /// <summary>The fewest approvals that any of some nodes requires; the run's number for none.</summary>
+    /// <summary>The fewest approvals that any of the nodes requires; the run's setting if no nodes are given.</summary>
     public int Min(IEnumerable<int> nodes, Block including)
     {
         int usual = spec.Pipeline!.Sealing.RequiredApprovals;
-        if (spec.Pipeline.OfNodes.Count + spec.LiveChanges.Count == 0) return usual;
+        bool isSameEverywhere = spec.Pipeline.OfNodes.Count + spec.LiveChanges.Count == 0;
+        if (isSameEverywhere) return usual;
         return nodes.Select(node => settings.ApprovalsAt(node, FixedAt(including))).DefaultIfEmpty(usual).Min();
     }
 
-    /// <summary>Whether a node requires approvals of those results, and was then set to 0, so that it dropped them.
-    /// </summary>
+    /// <summary>Whether a node requires approvals for a block's results, but was later set to require none, which made it drop them.</summary>
     public bool HasDropped(int node, Block including) => settings.ApprovalsAt(node, FixedAt(including)) > 0
         && settings.MinApprovalsSince(node, FixedAt(including)) == 0;
 
+    /// <summary>A time at which the settings were those that apply to a block's results.</summary>
     private SimTime FixedAt(Block including) => marks.FindLast(mark => mark.Height < including.Height).At;
 }

@@ -15,8 +15,7 @@ internal readonly record struct Throughput(double Work, double Seconds)
 internal sealed record BacklogGrowth(Overload Overload, SimTime? LargeAt);
 
 /// <summary>Finds the periods in which one stage's backlog grows while the stage works at its limit.</summary>
-/// <remarks>Only a step at the limit raises the level, but any step can lower it. So a stall, in which the stage does
-/// no work, builds no backlog here. A stage reports either its items or its counts.</remarks>
+/// <remarks>A stage reports its progress in steps, either one per block (<see cref="AddItem"/>) or as counts of items (<see cref="AddCounts"/>). The backlog's level is then a waiting time or a number of items. Only a step at the limit raises the level, but any step can lower it. So a stall, in which the stage does no work, builds no backlog here. A period ends when the level is back at 0, and is judged by the sums up to its peak.</remarks>
 internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
 {
     /// <summary>A longer time without a step at the limit empties a counted backlog, as its items can expire.</summary>
@@ -37,12 +36,13 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
 
     private readonly List<BacklogGrowth> found = [];
 
-    /// <summary>The longest cause is reported; of equally long ones, the first in the order of the enum.</summary>
     /// <summary>Of causes that last equally long, the first in the order of <see cref="StallCause"/> is reported.
     /// </summary>
     private readonly SortedDictionary<StallCause, double> secondsByCause = [];
 
+    /// <summary>The present period's sums so far, and as they were at its highest level.</summary>
     private Sums now, peak;
+
     private SimTime from, lastArrival, lastDeparture;
     private SimTime? largeAt;
 
@@ -150,11 +150,12 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
         return peak.Done.Work / forWork * freeShare;
     }
 
-    /// <summary>If one step adds most of a backlog, it was a pause and shows no rate.</summary>
+    /// <summary>Whether the backlog grew over many steps. If one step adds most of it, that was a pause and shows no rate.</summary>
     private bool IsGradual => peak.Steps >= MinSteps && 2 * peak.LargestGrowth <= peak.Level;
 
     private double PeakSeconds => peak.Level / (IsCounted ? peak.Done.Rate : 1);
 
+    /// <summary>Whether the stage reports counts, so that the level is a number of items.</summary>
     private bool IsCounted => stage is not (LoadedStage.Execution or LoadedStage.Verification);
 
     /// <summary>The steps at the limit since the backlog was last empty.</summary>

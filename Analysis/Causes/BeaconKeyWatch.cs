@@ -6,13 +6,13 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Knows which consensus nodes have an epoch's random beacon key, and notes those that lack it.</summary>
+/// <summary>Tracks which consensus nodes have their share of an epoch's random beacon key, and records those that lack it. A node lacks it if it missed the DKG, lost its disk, or did not carry its key into a recovery epoch.</summary>
 internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder recorder)
 {
     private readonly NodeFault[] losses =
         [.. spec.NodeFaults.Where(fault => fault.Effect.Loses is not DiskLoss.Nothing)];
 
-    /// <summary>When each node last got a share, by the group keys that the run's DKGs made.</summary>
+    /// <summary>For each group key that a DKG of the run made, when each node got its share.</summary>
     private readonly Dictionary<ulong, Dictionary<int, SimTime>> shares = [];
 
     /// <summary>The nodes that did not carry their key into an epoch that was recovered outside epoch fallback mode.
@@ -25,7 +25,7 @@ internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder recorder)
     /// <summary>When nodes got the keys of the root epoch, which come from no DKG of the run.</summary>
     private SimTime rootAt;
 
-    /// <inheritdoc cref="Health.Keyless"/>
+    /// <summary>The nodes without a key, in the epoch in which their share was largest; null if all had one.</summary>
     public KeylessNodes? Keyless { get; private set; }
 
     /// <summary>The participants of all successful DKGs, and those that had a key at the commit. A share that comes
@@ -57,6 +57,7 @@ internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder recorder)
         EpochState? before = epochs;
         if (ReferenceEquals(before, after)) return;
         epochs = after;
+        // A commit that reuses the current group key is a recovery, here from the setup phase instead of fallback mode.
         if (before?.Phase is EpochPhase.Setup && after.Next is { Commit: { } commit } next
             && commit.GroupKey == after.Current.Commit!.GroupKey)
             unrecovered.UnionWith(next.Active(Role.Consensus).Select(node => (node.Index, next.Counter)));
@@ -67,9 +68,11 @@ internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder recorder)
     }
 
     /// <summary>Whether a committee member has the key for a view's epoch.</summary>
-    public bool HasKey(int node, View view, SimTime at) =>
-        (view > epochs?.Current.FinalView ? epochs!.Next : epochs?.Current) is not { Commit: not null } epoch
-        || FindLack(node, epoch, at) is null;
+    public bool HasKey(int node, View view, SimTime at)
+    {
+        EpochEntry? epoch = view > epochs?.Current.FinalView ? epochs!.Next : epochs?.Current;
+        return epoch?.Commit is null || FindLack(node, epoch, at) is null;
+    }
 
     private KeyLack? FindLack(int node, EpochEntry epoch, SimTime at)
     {

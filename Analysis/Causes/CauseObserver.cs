@@ -6,7 +6,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Derives a run's disruptions and their causes from its trace. It has no metrics.</summary>
-/// <remarks>Unlike the simulated operators' diagnosis, it sees every node, and no node sees it.</remarks>
+/// <remarks>It passes each notice to helpers that track the nodes and the work in progress. A <see cref="StallTracker"/> per stage notices when that stage stops advancing, and then asks for its blocker at intervals (samples). Unlike the simulated operators' diagnosis, this sees every node, and no node sees it.</remarks>
 internal sealed class CauseObserver : IMeter, IStageProbe
 {
     public static readonly MeterKind Kind = new([], (spec, _) => new CauseObserver(spec))
@@ -17,7 +17,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     /// <summary>A record keeps this many disruptions of each kind: the unresolved ones, then the longest.</summary>
     private const int MaxKept = 8;
 
-    /// <summary>It keeps this many if they last 30 s, so that each stall in its health has a cause.</summary>
+    /// <summary>A record keeps up to this many if they last 30 s, so that each stall that it reports has a cause.</summary>
     public const int MaxOutages = 16;
 
     private readonly List<Disruption> found = [], unexecuted = [];
@@ -150,6 +150,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
             .OrderBy(disruption => disruption.During.From).Select(WithExecution)];
     }
 
+    /// <summary>Attaches the overlapping stalls of execution to a stall, unless they only repeat its cause.</summary>
     private Disruption WithExecution(Disruption stall)
     {
         if (!stall.IsStall) return stall;
@@ -171,7 +172,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     private Blocker FinalityBlocker(SimTime at) =>
         repairs.Attributed(finality.At(at, seals.Fork), finalization.Since);
 
-    /// <summary>Null while finalization stalls, which accounts for the missing seals.</summary>
+    /// <summary>What keeps blocks from being sealed; null while finalization stalls, which accounts for that.</summary>
     private Blocker? SealingBlocker(SimTime at) => at - finalization.Since < StallTracker.Onset
         ? repairs.Attributed(seals.At(at, backlog!.Blocker), sealing!.Since)
         : null;

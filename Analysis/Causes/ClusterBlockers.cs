@@ -12,10 +12,9 @@ internal sealed class ClusterBlockers : ConsensusBlockers
     private readonly Committee committee;
     private readonly int place;
 
-    /// <summary>The epoch's first height. A member starts its replica only once it has finalized that block.</summary>
+    /// <summary>On the main chain. A member starts its replica only once it has finalized that block.</summary>
     private readonly Height begin;
 
-    /// <summary>The view of each node's newest cluster block.</summary>
     private readonly View[] newest;
 
     /// <summary>The view of the newest block that another block builds on.</summary>
@@ -83,7 +82,7 @@ internal sealed class ClusterBlockers : ConsensusBlockers
 
     public override NodeStallState? Absence(int node, SimTime at) => main.Absence(node, at);
 
-    /// <summary>A member that has dropped a block may not fetch it for minutes, so its lag has no time limit.</summary>
+    /// <summary>Why a member lacks blocks: it is behind on the main chain, or on the cluster's. It may not fetch a dropped block for minutes, so this has no time limit.</summary>
     protected override NodeStallState? Lag(int node, SimTime at)
     {
         if (!main.HasFinalized(node, begin)) return NodeStallState.CatchingUp;
@@ -98,6 +97,7 @@ internal sealed class ClusterBlockers : ConsensusBlockers
     protected override Blocker CreateBlocker(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, main.Final.Height.Next.Value, Nodes.Named(involved)) { Index = place };
 
+    /// <summary>Records a node's finalization, and returns whether the height is new to the cluster.</summary>
     private bool IsProgress(int node, Height height)
     {
         bool hasLostBlocks = height < heights[node];

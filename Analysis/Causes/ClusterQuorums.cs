@@ -7,6 +7,7 @@ namespace FlowSim.Analysis.Causes;
 /// that includes the clusters of earlier epochs, which still hold transactions.</summary>
 internal sealed class ClusterQuorums(NodeConditions nodes, FinalityBlockers chain, ClusterPlan plan, ulong expiry)
 {
+    /// <summary>The end of a range of heights that has not ended yet.</summary>
     private const ulong Open = ulong.MaxValue;
 
     private readonly Dictionary<ClusterId, List<(ulong From, ulong Until)>> lacks = [];
@@ -35,9 +36,18 @@ internal sealed class ClusterQuorums(NodeConditions nodes, FinalityBlockers chai
 
     /// <summary>Whether a cluster lacked its quorum for most of the life of a transaction with this reference height.
     /// </summary>
-    public bool HeldUp(ClusterId cluster, ulong reference) => expiry < 2 * (lacks.GetValueOrDefault(cluster) ?? [])
-        .Select(lack => (From: Math.Max(lack.From, reference), Until: Math.Min(lack.Until, reference + expiry)))
-        .Aggregate(0UL, (sum, lack) => lack.From < lack.Until ? sum + lack.Until - lack.From : sum);
+    public bool HeldUp(ClusterId cluster, ulong reference)
+    {
+        if (!lacks.TryGetValue(cluster, out List<(ulong From, ulong Until)>? entries)) return false;
+        ulong blocksWithoutQuorum = 0;
+        foreach ((ulong From, ulong Until) lack in entries)
+        {
+            ulong first = Math.Max(lack.From, reference), end = Math.Min(lack.Until, reference + expiry);
+            if (first < end) blocksWithoutQuorum += end - first;
+        }
+
+        return 2 * blocksWithoutQuorum > expiry;
+    }
 
     private void Sample(ClusterId cluster, SimTime at)
     {

@@ -3,8 +3,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records the stalls of the current epoch's clusters, apart from the periods in which too many members are
-/// absent. <see cref="CollectionBlockers"/> records those with their exact times.</summary>
+/// <summary>Records the stalls of the current epoch's clusters. Each cluster has a <see cref="StallTracker"/>, which samples its blocker while it finalizes nothing. Periods in which too many members are absent are left to <see cref="CollectionBlockers"/>, which knows their exact times.</summary>
 internal sealed class ClusterStalls
 {
     private readonly RunSpec spec;
@@ -82,6 +81,7 @@ internal sealed class ClusterStalls
             new StallTracker(StalledStage.Collection, at => absences.HoldsUp(place) ? null : blockers.At(at), Found));
     }
 
+    /// <summary>Stops tracking the clusters, and ends any stall of theirs.</summary>
     private void Dissolve(SimTime at)
     {
         foreach ((_, _, StallTracker stalls) in clusters) stalls.Advance(at, main.View);

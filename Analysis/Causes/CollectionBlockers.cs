@@ -8,13 +8,14 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records what keeps transactions from reaching blocks: access nodes, refusals and clusters.</summary>
+/// <summary>Records the periods in which transactions cannot reach blocks: access nodes are unavailable, every transaction is refused, or a cluster lacks its quorum or is cut off. Availability is sampled whenever it may have changed, so the times are exact.</summary>
 internal sealed class CollectionBlockers(
     RunSpec spec, NodeConditions nodes, FinalityBlockers chain, List<Disruption> found)
 {
-    /// <summary>The keys of <see cref="open"/> that are no cluster's index.</summary>
+    /// <summary>Keys of <see cref="open"/>, for all or some access nodes being unavailable.</summary>
     private const int AllClients = -1, SomeClients = -2;
 
+    /// <summary>The disruptions that have not ended, by a cluster's index or by one of those keys.</summary>
     private readonly SortedDictionary<int, Disruption> open = [];
 
     /// <summary>The period since which nodes have refused every transaction; null for none.</summary>
@@ -83,6 +84,7 @@ internal sealed class CollectionBlockers(
         Blocker? access = absent.Count > 0 ? CreateBlocker(StallCause.UnavailableAccessNodes, absent) : null;
         Set(AllClients, StalledStage.Collection, at, absent.Count == CalledNodes.Length ? access : null);
         Set(SomeClients, StalledStage.Clients, at, absent.Count < CalledNodes.Length ? access : null);
+        // Sample again at the next start or end of a fault, or of a period of calls.
         Due = spec.LinkFaults.Select(fault => fault.During).Concat(spec.NodeFaults.Select(fault => fault.During))
             .Concat(Calling).Select(during => during.From > at ? during.From : during.Until).Where(edge => edge > at)
             .Append(SimTime.Never).Min();
@@ -90,8 +92,8 @@ internal sealed class CollectionBlockers(
 
     public void End(SimTime at)
     {
-        foreach (Disruption lasting in open.Values) Add(lasting, at, null);
-        if (refusals is not null) EndRefusals(at, null);
+        foreach (Disruption lasting in open.Values) Add(lasting, at, until: null);
+        if (refusals is not null) EndRefusals(at, until: null);
     }
 
     /// <summary>Why access nodes, or else collection nodes, refuse a transaction; null if they accept it.</summary>
@@ -144,7 +146,7 @@ internal sealed class CollectionBlockers(
     private Disruption Begun(StalledStage stage, SimTime at, Blocker blocker) =>
         new(stage, new Outage(at, null), chain.View.Value, blocker, default);
 
-    /// <summary>Continues a disruption while its cause stays, and one of the nodes that it names.</summary>
+    /// <summary>Ends or begins a disruption. One continues while its cause is the same and, if only some access nodes are unavailable, while one of those still is.</summary>
     private void Set(int key, StalledStage stage, SimTime at, Blocker? blocker)
     {
         if (open.TryGetValue(key, out Disruption? before) && (before.Obstacle.Cause != blocker?.Cause
@@ -157,19 +159,20 @@ internal sealed class CollectionBlockers(
         if (blocker is not null) open.TryAdd(key, Begun(stage, at, blocker));
     }
 
-    /// <summary>One refusal before a long gap in the load shows no period of refusals.</summary>
+    /// <summary>Ends the period of refusals. It is recorded only if the refusals span some time: one before a long gap in the load shows nothing.</summary>
     private void EndRefusals(SimTime at, SimTime? until)
     {
         if (lastRefusal - refusals!.During.From > StageProgress.Tolerance) Add(refusals, at, until);
         refusals = null;
     }
 
-    /// <remarks>Under time compression, an access node's downtime of a few seconds can stand for a long one.</remarks>
     private void Add(Disruption disruption, SimTime at, SimTime? until)
     {
         SimDuration held = at - disruption.During.From;
-        if (held > (disruption.Obstacle.Cause is StallCause.UnavailableAccessNodes
-            ? StallTracker.Onset : StageProgress.Tolerance))
+        // Under time compression, an access node's downtime of a few seconds can stand for a long one.
+        bool isOfAccessNodes = disruption.Obstacle.Cause is StallCause.UnavailableAccessNodes;
+        SimDuration minLength = isOfAccessNodes ? StallTracker.Onset : StageProgress.Tolerance;
+        if (held > minLength)
             found.Add(disruption with { During = disruption.During with { Until = until }, Held = held });
     }
 }

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Counts some proposed blocks of one cluster, and those that had to leave transactions waiting.</summary>
+/// <summary>Counts a cluster's proposed blocks over some period, and those whose collection reached a limit and so left transactions waiting.</summary>
 internal struct CollectionTally
 {
     private int limited;
@@ -12,7 +12,7 @@ internal struct CollectionTally
 
     public int Transactions { get; private set; }
 
-    /// <summary>The limit that at least half of the blocks reached; null for none.</summary>
+    /// <summary>The last limit that was reached, if at least half of the blocks reached one; otherwise null.</summary>
     public readonly StallCause? Limit => 2 * limited < Blocks ? null : last switch
     {
         CollectionLimit.Size => StallCause.CollectionSizeLimit,

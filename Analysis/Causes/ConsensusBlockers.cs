@@ -5,12 +5,15 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Finds what keeps a committee from finalizing its next block, on the main chain or in a cluster.</summary>
-/// <param name="timeout">The timeout of the first view.</param>
+/// <remarks>It collects evidence since the last finalization. A subclass first asks whether a quorum receives and accepts proposals (<see cref="OfProposals"/>), and then why views fail all the same (<see cref="OfViews"/>).</remarks>
+/// <param name="timeout">The current view's timeout; initially that of the first view.</param>
 internal abstract class ConsensusBlockers(
     RunSpec spec, NodeConditions nodes, ShortTimeouts shortTimeouts, View first, SimDuration timeout)
 {
     private readonly SortedDictionary<int, NodeStallState> failedLeaders = [];
     private SimTime enteredAt;
+
+    /// <summary>The longest backed-off timeout with which a view has waited for an unavailable leader.</summary>
     private SimDuration grownTimeout;
 
     /// <summary>Whether a view has ended by a TC since the last finalization.</summary>
@@ -55,7 +58,7 @@ internal abstract class ConsensusBlockers(
 
     protected abstract NodeId? LeaderOf(View view);
 
-    /// <summary>Whether a timeout exceeds every minimum that a member may have.</summary>
+    /// <summary>Whether a timeout has backed off: it exceeds every minimum that a member may have.</summary>
     protected abstract bool HasGrown(SimDuration length);
 
     protected abstract Blocker CreateBlocker(StallCause cause, SortedDictionary<int, NodeStallState> involved);
@@ -94,6 +97,7 @@ internal abstract class ConsensusBlockers(
         int[] members = [.. committee.Members.ToArray().Select(member => member.Index)];
         // On a bad network, even the timeout objects may not arrive to form a TC.
         StallCause cause = hasTimedOut || at > enteredAt + timeout ? StallCause.TimedOutViews : StallCause.LongViews;
+        // This replaces the cause if members cannot read each other's message format.
         Blocker failing = nodes.Formats.Explain(CreateBlocker(cause, []), at, members, Members, Role.Consensus);
         if (failing.Cause == cause && Dissenters.Count == 0 && shortTimeouts.AreEvident(View, at))
             return CreateBlocker(StallCause.ShortTimeout, []);
@@ -102,8 +106,7 @@ internal abstract class ConsensusBlockers(
         return OfLeaders(at, unready) ?? failing;
     }
 
-    /// <summary>Members that lack blocks may only be unable to read them. In a cluster, that includes those that reject
-    /// proposals, as they do not know the reference blocks.</summary>
+    /// <summary>A blocker that names some members. If those that lack blocks only cannot read their format, that becomes the cause. In a cluster, this includes members that reject proposals, as they do not know the reference blocks.</summary>
     private Blocker OfMembers(StallCause cause, SortedDictionary<int, NodeStallState> involved, SimTime at)
     {
         int[] lagging = [.. involved.Where(pair => LacksBlocks(pair.Value)).Select(pair => pair.Key)];
@@ -118,12 +121,15 @@ internal abstract class ConsensusBlockers(
     private NodeId? ReadyLeaderOf(View view, SimTime at) =>
         LeaderOf(view) is { } leader && Unreadiness(leader.Index, at) is null ? leader : null;
 
-    private NodeStallState? Dissent(int node) => Dissenters.TryGetValue(node, out NodeStallState how) ? how
-        : spec.Liars.Any(behaviour => behaviour.WithholdsVotes && behaviour.Nodes.Contains(node))
-        ? NodeStallState.WithholdsVotes
-        : null;
+    private NodeStallState? Dissent(int node)
+    {
+        if (Dissenters.TryGetValue(node, out NodeStallState how)) return how;
+        return spec.Liars.Any(behaviour => behaviour.WithholdsVotes && behaviour.Nodes.Contains(node))
+            ? NodeStallState.WithholdsVotes
+            : null;
+    }
 
-    /// <summary>A view needs its own leader, who proposes, and the next one, who collects the votes.</summary>
+    /// <summary>The blocker if the view waits for an unavailable leader; otherwise null. A view needs its own leader, who proposes, and the next one, who collects the votes.</summary>
     private Blocker? OfLeaders(SimTime at, SortedDictionary<int, NodeStallState> missing)
     {
         foreach (View view in (View[])[View, View.Next])

@@ -6,7 +6,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records the periods in epoch fallback mode.</summary>
+/// <summary>Records the periods in epoch fallback mode, each with its cause: an invalid service event, a failing system transaction, or a next epoch that was not committed in time.</summary>
 internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Disruption> found)
 {
     /// <summary>The nodes that got a share in an epoch's DKG.</summary>
@@ -41,7 +41,7 @@ internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Dis
         state = after;
     }
 
-    public void End(SimTime at) => Close(at, null);
+    public void End(SimTime at) => Close(at, until: null);
 
     private void Close(SimTime at, SimTime? until)
     {
@@ -80,8 +80,10 @@ internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Dis
         IReadOnlyList<NodeId> all = next.Active(Role.Consensus);
         NodeId[] keyless = [.. all.Where(node => !shares.Contains((node.Index, next.Counter)))];
         long needed = Math.Max(500_000, spec.Protocol!.DkgAgreementPerMillion);
-        return lastDkg < next.Counter || (all.Count - keyless.Length) * 1_000_000L > needed * all.Count ? []
-            : keyless.Select(node => nodes.Named(node.Index, NodeStallState.NoBeaconKey));
+        bool hasDkgEnded = lastDkg >= next.Counter;
+        bool areEnoughLeft = (all.Count - keyless.Length) * 1_000_000L > needed * all.Count;
+        if (!hasDkgEnded || areEnoughLeft) return [];
+        return keyless.Select(node => nodes.Named(node.Index, NodeStallState.NoBeaconKey));
     }
 
     /// <summary>The access nodes that block contract calls: all if none is available, otherwise the paused ones.

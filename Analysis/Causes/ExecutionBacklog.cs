@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Causes;
 /// <summary>Records the periods in which execution works, but falls ever further behind finalization.</summary>
 internal sealed class ExecutionBacklog(FinalityBlockers chain, List<Disruption> found)
 {
-    /// <summary>The backlog must grow in so many checks in a row. A stall spans at most two with progress.</summary>
+    /// <summary>The backlog must grow, with execution advancing, in this many checks in a row. A mere stall does so in at most two.</summary>
     private const int Checks = 3;
 
     /// <summary>The time between checks. It is a convention: long enough that a few slow blocks are no growth.
@@ -24,6 +24,7 @@ internal sealed class ExecutionBacklog(FinalityBlockers chain, List<Disruption> 
     public void Finalized(long executed, SimTime at)
     {
         long backlog = (long)chain.Final.Height.Value - executed;
+        // While execution is close behind, every block resets the reference point. Otherwise check only at intervals.
         if (backlog > TimelineRecorder.Close && at - last.At < Interval) return;
         if (executed > last.Executed && backlog > Math.Max(last.Backlog, TimelineRecorder.Close))
         {
@@ -36,11 +37,13 @@ internal sealed class ExecutionBacklog(FinalityBlockers chain, List<Disruption> 
         last = (at, executed, backlog);
     }
 
+    /// <summary>Ends the period of growth, and records it if it lasted enough checks.</summary>
+    /// <param name="until">Null if the run ends.</param>
     public void End(SimTime at, SimTime? until)
     {
         if (checks >= Checks && growing is { During.From: var from })
         {
-            // The gaps between the seals of slow blocks are no stalls of their own.
+            // Drop the short sealing stalls in this period that have no other cause: they are the gaps between slow blocks.
             found.RemoveAll(disruption => disruption is { Stage: StalledStage.Sealing, During.Until: { } end }
                 && end > from
                 && (disruption.Obstacle.Cause is StallCause.SlowExecution

@@ -8,8 +8,7 @@ namespace FlowSim.Analysis.Causes;
 internal sealed class ExecutionBlockers(
     RunSpec spec, NodeConditions nodes, UnsealedWork work, WorkerConditions workers, FinalityBlockers chain)
 {
-    /// <summary>A cause counts if it keeps more nodes from the result than a seal can spare. Causes that waiting does
-    /// not end come first, as a node that is only slow would meet them too.</summary>
+    /// <summary>The first cause that keeps more nodes from the result than a seal can spare. Differing results, unavailable nodes and missing collections are tried before mere delays, as a node that is only slow would meet them too.</summary>
     /// <param name="agreeing">The executors of the result that has the most.</param>
     public Blocker At(SimTime at, Block block, int[] agreeing)
     {
@@ -20,7 +19,7 @@ internal sealed class ExecutionBlockers(
             [.. work.Named(agreeing, block.Id, NodeStallState.Result), .. nodes.Named(lacking)]);
         if (lacking.Count > spare && Unmatched(block, all, tooFew) is { } unmatched) return unmatched;
 
-        // A node that is on its way would still lack the collection when it arrives.
+        // Nodes that are catching up or loading their state do not count yet: they may lack a collection too.
         int[] unable = [.. lacking.Keys
             .Where(node => lacking[node] is not (NodeStallState.CatchingUp or NodeStallState.LoadingState))];
         if (unable.Length > spare) return tooFew;
@@ -30,17 +29,21 @@ internal sealed class ExecutionBlockers(
             return new Blocker(StallCause.MissingCollection, block.Height.Value, nodes.Named(leaving));
         Blocker[] unserved = [.. awaited.Select(node => MissingCollection(node, at, isOfAll: true)).OfType<Blocker>()];
         if (unable.Length + unserved.Length > spare) return unserved.MaxBy(blocker => blocker.Height)!;
-        // Loading takes its time, whatever messages arrive.
+        // A node that loads its state is delayed whatever messages arrive, so look no further.
         if (unable.Length + lacking.Values.Count(how => how is NodeStallState.LoadingState) > spare) return tooFew;
 
         Blocker[] delayed = [.. awaited.Select(node => MissingCollection(node, at, isOfAll: false)).OfType<Blocker>()];
-        Blocker wait = lacking.Count > spare ? tooFew
-            : unable.Length + delayed.Length > spare ? delayed.MaxBy(blocker => blocker.Height)!
-            : new Blocker(StallCause.NotExecuted, block.Height.Value,
+        Blocker wait;
+        if (lacking.Count > spare) wait = tooFew;
+        else if (unable.Length + delayed.Length > spare) wait = delayed.MaxBy(blocker => blocker.Height)!;
+        else
+            wait = new Blocker(StallCause.NotExecuted, block.Height.Value,
                 nodes.Named(NodeConditions.Involved(awaited, node => Hindrance(node, block, at) ?? Activity(node))));
+        // This replaces the cause if the nodes cannot read their peers' message format.
         return nodes.Formats.Explain(wait, at, awaited, Role.Collection, Role.Consensus);
     }
 
+    /// <summary>Whether a node needs collections that nobody will serve it, as it is leaving the network.</summary>
     private bool IsRefused(int node) => Unfetched(node).Any() && !Roster.IsServed(new NodeId(node), chain.Final.State);
 
     private NodeStallState? Hindrance(int node, Block block, SimTime at) => workers.Absence(node, at)

@@ -43,7 +43,7 @@ internal sealed class FinalityBlockers(
         }
     }
 
-    /// <summary>The blocker at a time.</summary>
+    /// <summary>What keeps the committee from finalizing. It tries a missing epoch, an execution fork, the quorum, the random beacon, and last the views themselves.</summary>
     /// <param name="fork">The unresolved execution fork; null for none.</param>
     public Blocker At(SimTime at, Blocker? fork)
     {
@@ -59,7 +59,7 @@ internal sealed class FinalityBlockers(
 
     public bool HasFinalized(int node, Height height) => recorder.HasFinalized(node, height);
 
-    /// <summary>A restarted node can neither propose nor vote until it has fetched the blocks that it missed.</summary>
+    /// <summary>Whether a restarted node is still catching up. It can neither propose nor vote until it has fetched the blocks that it missed.</summary>
     protected override NodeStallState? Lag(int node, SimTime at) =>
         restarts.TryGetValue(node, out Height missed) && !HasFinalized(node, missed) ? NodeStallState.CatchingUp : null;
 
@@ -72,8 +72,7 @@ internal sealed class FinalityBlockers(
     protected override Blocker CreateBlocker(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, Final.Height.Next.Value, Nodes.Named(involved));
 
-    /// <summary>A fork stops finalization before the quorum is lost, because each leader exits instead of proposing.
-    /// </summary>
+    /// <summary>Whether members exited on an execution fork, and the committee would have its quorum with them. A fork stops finalization before the quorum is lost, because each leader exits instead of proposing.</summary>
     private bool IsStoppedByFork(Committee committee, SimTime at)
     {
         var missing = Nodes.Missing(committee, at, node => Absence(node, at));
@@ -83,12 +82,13 @@ internal sealed class FinalityBlockers(
 
     private Blocker? OfBeacon(Committee committee, SimTime at)
     {
-        var keyless = Nodes.Missing(committee, at, node => Absence(node, at)
-            ?? (committee.HasBeaconKey(committee.IndexOf(new NodeId(node))) && keys.HasKey(node, View, at)
-                ? null
-                : NodeStallState.NoBeaconKey));
+        var keyless = Nodes.Missing(committee, at,
+            node => Absence(node, at) ?? (HasBeaconKey(committee, node, at) ? null : NodeStallState.NoBeaconKey));
         return committee.Size - keyless.Count < committee.BeaconSharesNeeded
             ? CreateBlocker(StallCause.MissingBeaconKeys, keyless)
             : null;
     }
+
+    private bool HasBeaconKey(Committee committee, int node, SimTime at) =>
+        committee.HasBeaconKey(committee.IndexOf(new NodeId(node))) && keys.HasKey(node, View, at);
 }

@@ -15,10 +15,10 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
     /// had a guarantee; null for none.</summary>
     private SimTime? waitingSince, excludedSince;
 
-    /// <summary>The faults at the later submissions. A single one that is lost at a low load shows no stall.</summary>
+    /// <summary>The faults that were active at submissions after a long wait. One lost transaction at a low load shows no stall, so the first submissions do not count.</summary>
     private FaultKinds faults;
 
-    /// <summary>The message format at a later submission; null for none.</summary>
+    /// <summary>The blocker if, at such a submission, collection nodes and their peers could not read each other's messages; otherwise null.</summary>
     private Blocker? format;
 
     private int[] AccessNodes => field ??= NodesOf(Role.Access);
@@ -38,10 +38,11 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
             is { Cause: StallCause.MessageFormat } unreadable) format = unreadable;
     }
 
+    /// <summary>Ends the wait for a collection node to take a transaction, and records it if a fault explains it.</summary>
     /// <param name="until">Null if the run ends.</param>
     public void Forwarded(SimTime at, SimTime? until)
     {
-        // No transaction arrives either while the clusters are down or refuse, whatever the links do.
+        // Skip it if collection was disrupted anyway: no transaction arrives then, whatever the links do.
         if (waitingSince is { } since && faults is not FaultKinds.None
             && !found.Exists(disruption => disruption.Stage is StalledStage.Collection
                 && disruption.During.Overlaps(new(since, until))))
@@ -49,6 +50,7 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
         (waitingSince, faults) = (null, FaultKinds.None);
     }
 
+    /// <summary>Ends the wait for a guarantee in a finalized block, and records it if a message format explains it.</summary>
     /// <param name="until">Null if the run ends.</param>
     public void Included(SimTime at, SimTime? until)
     {

@@ -6,7 +6,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Tracks which nodes are unavailable, and why.</summary>
+/// <summary>Tracks which nodes are unavailable, and why: offline, exited, paused or cut off by a partition. The classes that find the causes of stalls ask it about nodes by their index.</summary>
 internal sealed class NodeConditions(RunSpec spec)
 {
     private readonly SimTime[] starts = new SimTime[spec.Nodes.Count];
@@ -19,6 +19,7 @@ internal sealed class NodeConditions(RunSpec spec)
 
     public RunSpec Spec => spec;
 
+    /// <summary>Tracks which nodes cannot read each other's message formats.</summary>
     public UnreadableMessages Formats => field ??= new UnreadableMessages(spec, this);
 
     public void On(int node, Notice notice, SimTime at)
@@ -28,7 +29,7 @@ internal sealed class NodeConditions(RunSpec spec)
         {
             case Notice.Started:
                 (isUp[node], starts[node]) = (true, at);
-                // The recovery's block stays on disk, so each later process exits on it too, without a notice.
+                // A node that exited on an early epoch recovery keeps that block on disk, so each later process exits too, without a notice.
                 if (reasons[node] is not NodeStallState.SawEarlyRecovery) reasons[node] = null;
                 break;
             case Notice.Sporked:
@@ -63,7 +64,7 @@ internal sealed class NodeConditions(RunSpec spec)
             ? NodeStallState.CutOff
             : null);
 
-    /// <summary>The members outside a committee's heaviest connected group, with the reasons.</summary>
+    /// <summary>The members that are absent, or cut off from the committee's heaviest connected group, with the reasons.</summary>
     /// <param name="absence">Why a member does not vote; null if it does.</param>
     public SortedDictionary<int, NodeStallState> Missing(Committee committee,
         SimTime at, Func<int, NodeStallState?> absence)
@@ -83,7 +84,7 @@ internal sealed class NodeConditions(RunSpec spec)
         return missing;
     }
 
-    /// <summary>Those of some nodes that have a part in a blocker.</summary>
+    /// <summary>The nodes for which a function gives a state, with that state.</summary>
     public static SortedDictionary<int, NodeStallState> Involved(
         IEnumerable<int> some, Func<int, NodeStallState?> partOf)
     {

@@ -82,11 +82,13 @@ internal static class CommandGuide
     ];
 
     /// <summary>An option's description, with its default or the fact that it is required.</summary>
-    public static string TextOf(Option option) =>
-        option.Required ? $"{option.Description} Required."
-        : option.HasDefaultValue && option.GetDefaultValue() is string value
-            ? $"{option.Description!.TrimEnd('.')} (default: {value})."
-        : option.Description ?? "";
+    public static string TextOf(Option option)
+    {
+        if (option.Required) return $"{option.Description} Required.";
+        if (option.HasDefaultValue && option.GetDefaultValue() is string value)
+            return $"{option.Description!.TrimEnd('.')} (default: {value}).";
+        return option.Description ?? "";
+    }
 
     private static string[] LinesOf(Command verb) => (verb.Description ?? "").ReplaceLineEndings("\n").Split('\n');
 

@@ -20,6 +20,7 @@ internal static class CommandsPage
             group.Title,
             string.Join(", ", group.In(root).Select(verb => $"[`{verb.Name}`]({Page.Anchor(HeadingOf(verb))})")),
         ]));
+        // An option that several commands take is described once, in a section of its own.
         SharedRows options = new(page, "Shared options", minUses: 2);
         options.Section("option", "Each command below lists those that it takes.");
         foreach (CommandGroup group in CommandGuide.Groups)

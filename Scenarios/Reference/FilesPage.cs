@@ -9,7 +9,7 @@ using FlowSim.Scenarios.Regression;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>The reference page of the CSV columns and JSON fields in a results folder.</summary>
+/// <summary>The reference page of the CSV columns and JSON fields in a results folder. It has a section per file, whose table comes from that file's column definitions or <see cref="DescriptionAttribute"/>s.</summary>
 internal static class FilesPage
 {
     public static string Text()
@@ -36,6 +36,7 @@ internal static class FilesPage
                select (string[])[$"`{command.ToString().ToLowerInvariant()}`", $"`{string.Join("`, `", names)}`"],
         ]);
         page.Line("Each PNG file comes with an SVG file.");
+        // A column that many files have is described once, in a section of its own.
         SharedRows shared = new(page, "Shared columns", minUses: 5);
         shared.Section("column or field", "A file has these if the line below its own table names them.");
         Write(AllRunsCsv.File, """
@@ -171,7 +172,7 @@ internal static class FilesPage
         Fields(typeof(HistoryEntry.Run));
         return page.ToString();
 
-        // A field that is no part of the C# API is an internal property with a description.
+        // Internal properties are listed too if they have a description: they are in the file, but not in the C# API.
         void Fields([DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties
             | DynamicallyAccessedMemberTypes.NonPublicProperties)] Type type) =>
             shared.Table("field", type

@@ -5,10 +5,10 @@ namespace FlowSim.Scenarios.Reference;
 /// <summary>States once, as a footnote, a remark that the tables of a page would repeat.</summary>
 internal static partial class Footnotes
 {
-    /// <summary>With fewer words, a footnote costs the reader more than it saves.</summary>
+    /// <summary>A remark gets a footnote only if it has this many words, and its repetitions together have that many.</summary>
     private const int MinWords = 5, MinRepeatedWords = 10;
 
-    /// <param name="page">A whole page in Markdown.</param>
+    /// <summary>Replaces the repeated remarks of a Markdown page with marks, and appends their footnotes.</summary>
     public static string AddTo(string page)
     {
         List<string> notes = [.. Remark().Matches(page).CountBy(TextOf)
@@ -25,7 +25,7 @@ internal static partial class Footnotes
     private static bool IsWorthANote(int words, int uses) =>
         words >= MinWords && words * (uses - 1) >= MinRepeatedWords;
 
-    /// <summary>In a cell, a sentence after the first, or the parenthesis that ends the cell or a clause.</summary>
+    /// <summary>Matches a remark in a table cell: a sentence other than the first, or a parenthesis before the cell's end or a semicolon.</summary>
     [GeneratedRegex(@"(?<=\.) (?<text>[A-Z][^|\n]*?\.)(?= [A-Z][^\n]*\|\n| \|)| \((?<text>[^()|\n]+)\)(?= \||; )",
         RegexOptions.ExplicitCapture)]
     private static partial Regex Remark();

@@ -1,12 +1,12 @@
 namespace FlowSim.Scenarios.Reference;
 
 /// <summary>Names the types of values that many keys share, so that the key reference describes each once.</summary>
-/// <param name="values">The descriptions of all keys' values.</param>
+/// <param name="values">For every key, the description of what it accepts, such as "a duration, 0s to 8784h".</param>
 internal sealed class KeyTypes(IReadOnlyList<string> values)
 {
     public const string Heading = "Types";
 
-    /// <summary>How the description of each type begins. The rest, with any limits, comes from the format.</summary>
+    /// <summary>Each type's name, and how its description begins. The type is the shortest description that begins so.</summary>
     private static readonly (string Name, string Start)[] Starts =
     [
         ("name", "a name such as"),
@@ -29,7 +29,7 @@ internal sealed class KeyTypes(IReadOnlyList<string> values)
 
     public IEnumerable<string[]> Rows => types.Select(string[] (type) => [type.Name, type.Description]);
 
-    /// <summary>A link to the value's type if it has a name, or else its description in short.</summary>
+    /// <summary>For a value's description, a link to its type if that has a name; otherwise a shorter description.</summary>
     public string Shortened(string value)
     {
         if (Array.Find(types, type => type.Description == value).Name is { } name)

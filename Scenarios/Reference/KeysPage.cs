@@ -5,7 +5,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>The reference page of scenario keys: a table per section, in format order.</summary>
+/// <summary>The reference page of scenario keys: a table per section (a YAML mapping with known keys), in format order.</summary>
+/// <remarks>A first pass gives each section a heading, and a second writes the tables. A key that several sections have is defined in the first, and linked from the others.</remarks>
 internal sealed partial class KeysPage
 {
     private const string DefaultMark = "Default ";
@@ -24,6 +25,7 @@ internal sealed partial class KeysPage
         [names such keys](input-rules.md#keys-without-effect), and says why.
         """);
 
+    /// <summary>A built-in profile, which shows which keys get their default from profiles.</summary>
     private readonly YamlMapping sections = Profile.Read(InputFile.BuiltIn("Profiles", "mainnet-2025.yaml")).Model;
     private readonly Dictionary<YamlShape, string> headings = [];
     private readonly HashSet<YamlShape> reused = [];
@@ -40,16 +42,16 @@ internal sealed partial class KeysPage
                 studyDefault => (Path: studyDefault.StudyPath!, Text: $"outside a study, {studyDefault.Otherwise}")))
         .ToDictionary(entry => KeyPath.FieldAt(ScenarioFormat.Section, entry.Path)!, entry => entry.Text);
 
-    /// <summary>Known once all sections are written.</summary>
+    /// <summary>The named types of values. Read this only once all sections are written.</summary>
     private KeyTypes Types => field ??= new([.. told.Keys.Select(key => Value(key.Shape))]);
 
     public static string Text()
     {
         KeysPage keys = new();
-        keys.Name(ScenarioFormat.File, "");
+        keys.Name(ScenarioFormat.File, path: "");
         keys.page.Heading(KeyTypes.Heading);
         keys.page.DeferredTable(["type", "value"], () => keys.Types.Rows);
-        keys.Write(ScenarioFormat.File, null);
+        keys.Write(ScenarioFormat.File, profile: null);
         keys.WriteShortNames();
         keys.WriteUnestimatedKeys();
         keys.page.Heading("Built-in profiles");
@@ -62,15 +64,18 @@ internal sealed partial class KeysPage
     private void WriteShortNames()
     {
         page.Heading("Short names in a study");
-        ILookup<bool, (string Name, string Path)> names = InputList.All
+        (string Name, string Path)[] aliases = [.. InputList.All
             .Where(input => input is { BelongsToStudy: true, Refusal: null })
             .SelectMany(input => input.Names.SkipLast(1)
-                .Select(name => (Name: name, Path: input.Path.Replace("upgrade-study.", ""))))
-            .ToLookup(alias => alias.Path.Split('.')[^1] == alias.Name);
+                .Select(name => (Name: name, Path: input.Path.Replace("upgrade-study.", ""))))];
         page.Line("In an upgrade study, the last part of each of these paths is its "
-            + $"[short name](sets.md#vary-any-input): {Listed(names[true].Select(alias => alias.Path))}.");
-        page.Line("The other short names are "
-            + $"{string.Join(", ", names[false].Select(alias => $"`{alias.Name}` (`{alias.Path}`)"))}.");
+            + "[short name](sets.md#vary-any-input): "
+            + $"{Listed(aliases.Where(IsLastPart).Select(alias => alias.Path))}.");
+        IEnumerable<string> others =
+            aliases.Where(alias => !IsLastPart(alias)).Select(alias => $"`{alias.Name}` (`{alias.Path}`)");
+        page.Line($"The other short names are {string.Join(", ", others)}.");
+
+        static bool IsLastPart((string Name, string Path) alias) => alias.Path.Split('.')[^1] == alias.Name;
     }
 
     private void WriteUnestimatedKeys()
@@ -110,11 +115,10 @@ internal sealed partial class KeysPage
 
         foreach (Field field in section.Fields.Where(field => IsHome(section, field)))
         {
-            foreach (YamlShape inner in Sections(field.Shape))
-            {
-                Name(inner, section == ScenarioFormat.File ? ""
-                    : path.Length == 0 ? field.Key : $"{path}.{field.Key}");
-            }
+            // Paths start inside a scenario, not at the top of the file.
+            string innerPath = path.Length == 0 ? field.Key : $"{path}.{field.Key}";
+            if (section == ScenarioFormat.File) innerPath = "";
+            foreach (YamlShape inner in Sections(field.Shape)) Name(inner, innerPath);
         }
     }
 
@@ -123,8 +127,12 @@ internal sealed partial class KeysPage
         string heading = headings[section];
         page.Heading(heading);
         List<Key> fresh = [], known = [];
-        foreach (Key key in KeysOf(section, profile, ""))
-            (told.TryAdd(key.Field, $"[{headings[key.Section]}]({Page.Anchor(heading)})") ? fresh : known).Add(key);
+        foreach (Key key in KeysOf(section, profile, prefix: ""))
+        {
+            if (told.TryAdd(key.Field, $"[{headings[key.Section]}]({Page.Anchor(heading)})")) fresh.Add(key);
+            else known.Add(key);
+        }
+
         if (section == ImageCosts.Section)
         {
             page.Line($"The keys of {Link(headings[ProcessingFormat.Section])}, except `cores`. Each takes a "
@@ -173,6 +181,7 @@ internal sealed partial class KeysPage
         string meaning = field.Description;
         if (NodesFormat.Roles.Any(role => field.Key == role.Name || field.Key == $"{role.Name}-nodes"))
             meaning = meaning.Replace($"of {field.Key.Split('-')[0]} nodes", "of this role's nodes");
+        // A description states its default in a sentence of its own, which moves to the default column.
         string usual = "";
         int mark = meaning.IndexOf(DefaultMark, StringComparison.Ordinal);
         if (mark >= 0)
@@ -200,15 +209,14 @@ internal sealed partial class KeysPage
 
     private string Value(YamlShape shape)
     {
-        YamlShape[] sections = [.. Sections(shape)];
-        if (sections.Length == 0)
-            return shape.Expected is "a metric" ? "[a metric](metrics.md)" : shape.Allowed;
-        bool isOnly = sections is [{ } only] && only.Expected == shape.Expected;
+        YamlShape[] inner = [.. Sections(shape)];
+        if (inner.Length == 0) return shape.Expected is "a metric" ? "[a metric](metrics.md)" : shape.Allowed;
+        bool isOnly = inner is [{ } only] && only.Expected == shape.Expected;
         // The section's own keys make an example of it unnecessary.
         string allowed = MappingExample().Replace(shape.Allowed, "a mapping");
-        if (sections.All(IsInline)) return isOnly ? "a mapping" : allowed;
-        string links = string.Join(", ",
-            sections.Where(section => !IsInline(section)).Select(section => Link(headings[section])));
+        if (inner.All(IsInline)) return isOnly ? "a mapping" : allowed;
+        string links =
+            string.Join(", ", inner.Where(section => !IsInline(section)).Select(section => Link(headings[section])));
         return isOnly ? links : $"{allowed}: {links}";
     }
 
@@ -224,7 +232,7 @@ internal sealed partial class KeysPage
 
     private static string Listed(IEnumerable<string> names) => string.Join(", ", names.Select(name => $"`{name}`"));
 
-    /// <summary>The conditions that the page's introduction states for all keys.</summary>
+    /// <summary>Matches the conditions of keys that need no mention, as the page's introduction covers them.</summary>
     [GeneratedRegex("^(there (is|are) .*|.* get this value|a consensus node has it.*|a node may have another value"
         + "|clients .*|governance .*|operators (may restart|replace) .*|an execution node may restart|a node joins"
         + "|a node (that executes|with the image|is in) .*|the release reaches .*|the run may reach a DKG"

@@ -6,7 +6,7 @@ using FlowSim.Analysis.Report;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>Gives metrics whose names and definitions follow one pattern a single row of the reference.</summary>
+/// <summary>Gives each family of metrics a single row of the reference page. A family is the percentiles of one quantity, the rates per kind of case, the counts per kind of message, or one metric for each class of process start. Its members are equal once <see cref="PatternOf"/> has removed what differs.</summary>
 internal static partial class MetricFamilies
 {
     private const string Messages = "messages-";
@@ -35,8 +35,7 @@ internal static partial class MetricFamilies
     public static IEnumerable<string[]> Rows(IEnumerable<MetricDefinition> metrics) =>
         metrics.GroupBy(FamilyOf).Select(family => RowOf([.. family]));
 
-    /// <summary>The cells that must hold for every member. Percentiles may have their own margins and remarks.
-    /// </summary>
+    /// <summary>The key that a family shares: the row of its pattern. Percentiles may differ in margins and in all but the first clause.</summary>
     private static string FamilyOf(MetricDefinition metric)
     {
         MetricDefinition pattern = PatternOf(metric);
@@ -92,10 +91,11 @@ internal static partial class MetricFamilies
         }
 
         if (CaseKinds().Match(metric.Meaning) is { Success: true } kinds)
-            return Replaced(metric, metric.Name, "", $"{kinds.Value} ", "");
+            return Replaced(metric, metric.Name, placeholder: "", ownWords: $"{kinds.Value} ", commonWords: "");
         if (IsPerMessageKind(metric)) return Replaced(metric, KindOf(metric), "KIND", KindOf(metric), "KIND");
         foreach (RejoinClass rejoin in Enum.GetValues<RejoinClass>())
         {
+            // The metric must count this class's starts, or a subset of them.
             if (Starts[rejoin].Name != (metric.Among ?? metric).Name) continue;
             return Replaced(metric, ClassMetrics.NameOf(rejoin), "CLASS", Starts[rejoin].Meaning,
                 "Process starts of a [class](#classes-of-starts).");
@@ -123,7 +123,7 @@ internal static partial class MetricFamilies
 
     private static string PercentileOf(MetricDefinition metric) => PercentileName().Match(metric.Name).Value[1..];
 
-    /// <summary>Empty for the margin that the page's introduction gives.</summary>
+    /// <summary>A metric's margin and its reason; empty for the default margin, which the page's introduction gives.</summary>
     private static string MarginOf(MetricDefinition metric) => metric.Criterion.Margin == new Margin(0.01, false)
         && (metric.Criterion.Why is MarginReasons.OneInHundred || metric.Criterion.Why == Criterion.NoneIsBest.Why)
             ? ""
@@ -147,6 +147,7 @@ internal static partial class MetricFamilies
         ];
     }
 
+    /// <summary>Matches the kinds of case that a rate's definition lists.</summary>
     [GeneratedRegex("(?<=^The share of the execution nodes' )`.*`(?= cases)")]
     private static partial Regex CaseKinds();
 

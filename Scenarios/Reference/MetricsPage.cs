@@ -28,6 +28,7 @@ internal static class MetricsPage
             others.RemoveAll(metrics.Contains);
         }
 
+        // This paragraph belongs to the last group, the divergence rates.
         page.Line("For the rate per case of another role, put the role first, as in "
             + "`verification-diverged-per-rejoin`. For restarts, restores, copies and joins by "
             + "[image and state](../divergence.md#image-and-state), append these, as in "

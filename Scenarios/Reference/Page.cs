@@ -2,7 +2,7 @@ using FlowSim.Analysis.Report;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>A Markdown page builder.</summary>
+/// <summary>Builds a Markdown page from blocks. They are rendered at the end, so that a deferred block can depend on later ones.</summary>
 internal sealed class Page
 {
     private readonly List<Func<string>> blocks =
@@ -23,7 +23,6 @@ internal sealed class Page
 
     public void Heading(string heading) => Line($"## {heading}");
 
-    /// <summary>Appends a paragraph.</summary>
     public void Line(string paragraph) => blocks.Add(() => $"{paragraph}\n\n");
 
     /// <summary>Appends a table, escaping the cells.</summary>

@@ -2,7 +2,6 @@ namespace FlowSim.Scenarios.Reference;
 
 /// <summary>Defines once the options or columns that several tables of a page have with the same meaning. A line below
 /// each table names those that it has.</summary>
-/// <param name="page">The page.</param>
 /// <param name="heading">The heading of the shared definitions.</param>
 /// <param name="minUses">The number of tables from which a definition is shared.</param>
 internal sealed class SharedRows(Page page, string heading, int minUses)
@@ -33,14 +32,16 @@ internal sealed class SharedRows(Page page, string heading, int minUses)
         (string Name, string Meaning)[] entries = [.. rows];
         all.AddRange(entries);
         page.DeferredTable([head, "meaning"], () => entries.Where(row => !IsShared(row)).Select(CellsOf));
-        page.DeferredLine(() => entries.Where(IsShared).Select(row => $"`{row.Name}`").ToArray() is [_, ..] names
-            ? $"[Shared]({Page.Anchor(heading)}): {string.Join(", ", names)}."
-            : null);
+        page.DeferredLine(() =>
+        {
+            string[] names = [.. entries.Where(IsShared).Select(row => $"`{row.Name}`")];
+            return names.Length == 0 ? null : $"[Shared]({Page.Anchor(heading)}): {string.Join(", ", names)}.";
+        });
     }
 
     private static string[] CellsOf((string Name, string Meaning) row) => [$"`{row.Name}`", row.Meaning];
 
-    /// <summary>The shared meaning may add a special case after a semicolon.</summary>
+    /// <summary>Whether a shared row has this row's name and meaning. It may add a special case after a semicolon.</summary>
     private bool IsShared((string Name, string Meaning) own) => Shared.Any(row => row == own
         || (row.Name == own.Name
             && row.Meaning.StartsWith($"{own.Meaning.TrimEnd('.')};", StringComparison.Ordinal)));

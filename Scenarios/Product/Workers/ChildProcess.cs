@@ -17,22 +17,22 @@ internal static class ChildProcess
     public static Process Start(IReadOnlyList<string> words, bool isProfiled)
     {
         if (RuleRegistry.Host is { } host) return Start(host, words, isProfiled);
-        string running = Environment.ProcessPath!;
         bool isItself = !IsHosted && Build.IsRunning;
-        return Start(isItself
-            ? running
-            : Path.Combine(AppContext.BaseDirectory, $"{Build.Executable}.dll"), words, isProfiled);
+        string program =
+            isItself ? Environment.ProcessPath! : Path.Combine(AppContext.BaseDirectory, $"{Build.Executable}.dll");
+        return Start(program, words, isProfiled);
     }
 
     private static bool IsHosted => Path.GetFileNameWithoutExtension(Environment.ProcessPath!) is Host;
 
     /// <summary>Starts any FlowSim build.</summary>
     /// <param name="program">The executable or DLL.</param>
-    /// <param name="words">The arguments.</param>
-    public static Process Start(string program, IReadOnlyList<string> words, bool isProfiled = false) =>
-        Process.Start(Path.GetExtension(program) is ".dll"
-            ? Prepare(IsHosted ? Environment.ProcessPath! : Host, ["exec", program, .. words], isProfiled)
-            : Prepare(program, words, isProfiled))!;
+    public static Process Start(string program, IReadOnlyList<string> words, bool isProfiled = false)
+    {
+        if (Path.GetExtension(program) is not ".dll") return Process.Start(Prepare(program, words, isProfiled))!;
+        string dotnet = IsHosted ? Environment.ProcessPath! : Host;
+        return Process.Start(Prepare(dotnet, ["exec", program, .. words], isProfiled))!;
+    }
 
     internal static ProcessStartInfo Prepare(string path, IReadOnlyList<string> words, bool isProfiled)
     {

@@ -10,7 +10,7 @@ internal static class RecoveryRules
 {
     private static readonly Role[] NeededRoles = [Role.Consensus, Role.Collection, Role.Execution, Role.Verification];
 
-    /// <summary>The first rule that the views and times break; null if they satisfy all.</summary>
+    /// <summary>The first rule that the recovery epoch's views and times break, in words; null if none.</summary>
     public static string? Violation(FallbackState at, RecoveryEpoch epoch)
     {
         ulong dkg = at.Lengths.DkgViews;

@@ -21,7 +21,7 @@ internal static class FlowGoMetrics
     public static readonly IReadOnlyList<(double Share, string Label)> Quantiles =
         [(0.01, "quantile=\"0.01\""), (0.5, "quantile=\"0.5\""), (0.99, "quantile=\"0.99\"")];
 
-    /// <summary>All metrics. User programs index this list, so new ones go last.</summary>
+    /// <summary>All metrics. Users' C# programs index this list, so new ones go last.</summary>
     public static readonly IReadOnlyList<ScrapedMetric> All =
     [
         OfChain("consensus_hotstuff_cur_view", "The current view; 0 from a start until the first view change."),
@@ -72,22 +72,25 @@ internal static class FlowGoMetrics
     /// <summary>A metric's index in <see cref="All"/>.</summary>
     public static int PlaceOf(string name, string label = "") => Places[(name, label)];
 
+    /// <summary>A metric with a <c>chain</c> label: the main chain or a cluster's.</summary>
     private static ScrapedMetric OfChain(string name, string meaning) => new(name, meaning) { HasChain = true };
 
+    /// <summary>A metric whose value comes from the node's database, and so survives a restart.</summary>
     private static ScrapedMetric Stored(string name, string meaning) => new(name, meaning) { IsStored = true };
 
     private static IEnumerable<ScrapedMetric> Latency(string name, string state) => ExpandFamily(name, "summary",
         $"Time from receiving a transaction until it is {state}; quantiles of the last 10 minutes.", "",
         Quantiles.Select(quantile => quantile.Label));
 
+    /// <summary>The series of a histogram or summary: one per label (bucket or quantile), then _sum and _count.</summary>
     private static IEnumerable<ScrapedMetric> ExpandFamily(
-        string family, string type, string meaning, string suffix, IEnumerable<string> labels) =>
-        labels.Select(label => (Suffix: suffix, Label: label)).Append(("_sum", "")).Append(("_count", ""))
-            .Select(part => new ScrapedMetric(family + part.Item1, meaning)
-            {
-                Group = (family, type),
-                Label = part.Item2,
-            });
+        string family, string type, string meaning, string suffix, IEnumerable<string> labels)
+    {
+        return [.. labels.Select(label => Series(family + suffix, label)),
+            Series(family + "_sum", label: ""), Series(family + "_count", label: "")];
+
+        ScrapedMetric Series(string name, string label) => new(name, meaning) { Group = (family, type), Label = label };
+    }
 }
 
 /// <summary>The values that one process serves for one chain; NaN for a metric that it does not serve.</summary>

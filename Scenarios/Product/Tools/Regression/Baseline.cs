@@ -16,21 +16,21 @@ internal sealed record Baseline(IReadOnlyList<Acceptance> Accepted, string Files
     IReadOnlyList<BaselineRun> Runs, IReadOnlyList<string> Metrics)
 {
     /// <summary>The empty baseline.</summary>
-    public static readonly Baseline None = new(Accepted: [], "-", Turned: [], Runs: [], Metrics: []);
+    public static readonly Baseline None = new(Accepted: [], Files: "-", Turned: [], Runs: [], Metrics: []);
 
     /// <summary>The path of a scenario file's baseline.</summary>
     public static string PathOf(string scenarioFile) => Path.ChangeExtension(scenarioFile, "baseline");
 
     /// <summary>Accepts the current results of the selected scenarios and keeps those of the others.</summary>
-    /// <param name="current">The current results.</param>
     /// <param name="isMeant">Whether a scenario is selected.</param>
     public Baseline With(Baseline current, Predicate<string> isMeant, Acceptance acceptance)
     {
         BaselineRun[] others = [.. Runs.Where(run => !isMeant(run.Key.Scenario))];
+        // After a partial acceptance, the kept runs still date from the old file and the old build's metrics.
         return current with
         {
             Accepted = [.. Accepted, acceptance],
-            Turned = [.. Turned.Where(line => !isMeant(line.Split(": ")[0])), .. current.Turned],
+            Turned = [.. Turned.Where(line => !isMeant(ScenarioOfReversal(line))), .. current.Turned],
             Files = others.Length == 0 ? current.Files : Files,
             Runs = [.. others, .. current.Runs],
             Metrics = others.Length == 0 ? current.Metrics
@@ -41,4 +41,6 @@ internal sealed record Baseline(IReadOnlyList<Acceptance> Accepted, string Files
     /// <summary>Whether a baseline has a metric only if a scenario names it.</summary>
     internal static bool IsOnRequest(string metric) =>
         MetricCatalogue.IsOnRequest(metric) || PeriodMetrics.Find(metric) is not null;
+
+    private static string ScenarioOfReversal(string reversalKey) => reversalKey.Split(": ")[0];
 }

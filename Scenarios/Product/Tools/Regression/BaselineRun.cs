@@ -15,7 +15,7 @@ namespace FlowSim.Scenarios.Regression;
 /// <param name="InputHash">A hash of the run's inputs, independent of the build.</param>
 /// <param name="Digest">The digest of the whole trace.</param>
 /// <param name="Checkpoints">The first digits of the digest at every thousandth view.</param>
-/// <param name="Wrong">The run's <see cref="RunFailureCode"/> failure codes; usually none.</param>
+/// <param name="Wrong">Codes from <see cref="RunFailureCode"/>; usually none.</param>
 /// <param name="Figures">The measured values, by metric.</param>
 /// <param name="Plan">The parameters and scenario as text, used to describe edits.</param>
 internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, IReadOnlyList<Checkpoint> Checkpoints,
@@ -33,6 +33,7 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
     /// <summary>Whether a halt lasted to the end of the run; null if that is not stored.</summary>
     internal bool? EndsHalted { get; init; }
 
+    /// <summary>The numerator and denominator of a rate; null if the run has no value or no counts for it.</summary>
     internal RateCount? CountOf(string rate) =>
         Figures.ContainsKey(rate) && Counts is not null && Counts.TryGetValue(rate, out RateCount count) ? count : null;
 
@@ -63,22 +64,24 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
         select new MetricValue(metric.Name, value.Value.Value, value.Value.Censoring));
 
     /// <summary>Creates the baseline entry of a completed run.</summary>
-    /// <param name="unmet">The expectations that the run does not meet, as a part of its set.</param>
-    internal static BaselineRun Of(
-        PlannedRun run, RunRecord record, IReadOnlyList<string> plan, Expectation[] unmet) => new(
-        run.Key, Build.ShortOf(run.InputHash), record.Digest,
-        [.. record.Checkpoints.Select(at => at with { Digest = Build.ShortOf(at.Digest) })],
-        [.. RunFailureCode.Words(run, record, unmet)],
-        ValuesOf(run, record.Measurement).Where(value => double.IsFinite(value.Value)).ToDictionary(value => value.Name,
-            value => value.Number with { Value = MetricToken.Rounded(value.Value) }), plan)
+    /// <param name="unmet">The expectations of the run's set that this run fails.</param>
+    internal static BaselineRun Of(PlannedRun run, RunRecord record, IReadOnlyList<string> plan, Expectation[] unmet)
+    {
+        Measurement measured = record.Measurement;
+        string inputHash = Build.ShortOf(run.InputHash);
+        Checkpoint[] checkpoints = [.. record.Checkpoints.Select(at => at with { Digest = Build.ShortOf(at.Digest) })];
+        string[] failureCodes = [.. RunFailureCode.Words(run, record, unmet)];
+        Dictionary<string, CensoredValue> values = ValuesOf(run, measured).Where(value => double.IsFinite(value.Value))
+            .ToDictionary(value => value.Name, value => value.Number with { Value = MetricToken.Rounded(value.Value) });
+        bool failsBySymptom = unmet.Any(expectation => expectation.Limit.IsFailedBySymptom(measured));
+        return new BaselineRun(run.Key, inputHash, record.Digest, checkpoints, failureCodes, values, plan)
         {
             Planned = run,
-            Counts = record.Measurement.Counts,
-            EndsHalted = RunStalls.FindAll(record.Measurement).Any(stall => stall is { IsHalt: true, IsOpen: true }),
-            Unexpected = unmet.Any(expectation => expectation.Limit.IsFailedBySymptom(record.Measurement))
-            ? Symptoms.InSet(record.Measurement)
-            : [],
+            Counts = measured.Counts,
+            EndsHalted = RunStalls.FindAll(measured).Any(stall => stall is { IsHalt: true, IsOpen: true }),
+            Unexpected = failsBySymptom ? Symptoms.InSet(measured) : [],
         };
+    }
 
     /// <summary>
     /// Creates the baseline entry of a run that violated an invariant because more nodes were faulty than the protocol
@@ -86,7 +89,7 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
     /// </summary>
     public static BaselineRun OfBroken(PlannedRun run, Failure failure, IReadOnlyList<string> plan) => new(
         run.Key, Build.ShortOf(run.InputHash),
-        failure.Digest!, [], [RunFailureCode.Broken], new Dictionary<string, CensoredValue>(), plan)
+        failure.Digest!, Checkpoints: [], [RunFailureCode.Broken], new Dictionary<string, CensoredValue>(), plan)
     {
         Planned = run,
     };
@@ -100,10 +103,9 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
     internal bool HasInputsOf(BaselineRun now) =>
         now.Planned is { } run ? HasInputsOf(run) : InputHash == now.InputHash;
 
-    /// <summary>Whether the run has the given <see cref="RunFailureCode"/> failure code.</summary>
     public bool Is(string word) => Wrong.Contains(word);
 
-    /// <summary>Converts the run to a measurement for paired tests.</summary>
+    /// <summary>Converts the run to a measurement of the named set, without time series, for paired tests.</summary>
     public Measurement As(string set) => new(Key with { Set = set },
         [.. Figures.Select(figure => new MetricValue(figure.Key, figure.Value.Value, figure.Value.Censoring))],
         new DurationHistogram(), new ViewSeries(1, []))

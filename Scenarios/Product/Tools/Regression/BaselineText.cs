@@ -24,6 +24,8 @@ internal static class BaselineText
     private const string ReversalMark = "turned: ";
     private const string MetricsMark = "metrics: ";
     private const string FigureHeading = "figure";
+
+    /// <summary>A run's first columns: its seed, input hash, trace digest and failure codes.</summary>
     private static readonly string[] LeadingColumns = ["seed", "asked", "digest", "wrong"];
     private const string Checkpoints = "checkpoints";
     private const string RestoreAdvice = "restore the file from version control, or delete it and create a new one "
@@ -46,7 +48,7 @@ internal static class BaselineText
             text.Write($"{ReleaseMark}{block.First().Release}\n");
             foreach (string line in block.First().Plan) text.Write($"{PlanMark}{line}\n");
             text.Write("\n");
-            Write(text, [.. block], baseline.Metrics);
+            WriteSetTables(text, [.. block], baseline.Metrics);
         }
 
         text.Write($"\n{MetricsMark}{string.Join(' ', baseline.Metrics)}\n");
@@ -79,7 +81,7 @@ internal static class BaselineText
                 else if (ValueAfter(ScenarioMark, line) is { } scenario) blocks.Scenario = scenario;
                 else if (ValueAfter(SetMark, line) is { } set) blocks.Set = set;
                 else if (ValueAfter(ReleaseMark, line) is { } release) blocks.Release = new Version(release);
-                else if (ValueAfter(PlanMark, line) is { } plan) blocks.Add(plan);
+                else if (ValueAfter(PlanMark, line) is { } plan) blocks.AddPlanLine(plan);
                 else blocks.ReadRow(line.Split(' ', StringSplitOptions.RemoveEmptyEntries));
             }
             catch (Exception error) when (error is FormatException or IndexOutOfRangeException or ArgumentException
@@ -111,24 +113,33 @@ internal static class BaselineText
         if (!condition) throw new FormatException();
     }
 
-    private static void Write(TextWriter text, BaselineRun[] runs, IReadOnlyList<string> metrics)
+    private static void WriteSetTables(TextWriter text, BaselineRun[] runs, IReadOnlyList<string> metrics)
     {
         string[] measured = [.. metrics.Where(metric => runs.Any(run => run.Figures.ContainsKey(metric)))];
         string[] headline = [.. measured.Where(HeadlineMetrics.Contains)];
-        Write(text, [[.. LeadingColumns, .. headline, Checkpoints], .. runs.Select(run => (string[])[
-            run.Key.Seed.ToString(CultureInfo.InvariantCulture), run.InputHash,
-            (run.IsDigestOld ? OldDigestMark : "") + run.Digest, JoinCell(run.Wrong),
-            .. headline.Select(metric => FormatValue(run, metric)),
-            JoinCell(run.Checkpoints.Select(at => FormattableString.Invariant($"{at.View.Value}:{at.Digest}")))])]);
+        WriteAligned(text, [[.. LeadingColumns, .. headline, Checkpoints], .. runs.Select(RunRow)]);
         string[] others = [.. measured.Where(metric => !HeadlineMetrics.Contains(metric))];
         if (others.Length == 0) return;
         text.Write("\n");
-        Write(text, [[FigureHeading, .. runs.Select(run => run.Key.Seed.ToString(CultureInfo.InvariantCulture))],
-            .. others.Select(metric => (string[])[metric, .. runs.Select(run => FormatValue(run, metric))]),
-            .. HaltRow(runs),
-            .. others.Where(RateMetrics.Has).Select(metric =>
-                (string[])[metric + CountToken.Suffix,
-                    .. runs.Select(run => CountToken.Format(run.CountOf(metric)))])]);
+        WriteAligned(text,
+        [
+            [FigureHeading, .. runs.Select(SeedCell)], .. others.Select(MetricRow), .. HaltRow(runs),
+            .. others.Where(RateMetrics.Has).Select(CountRow),
+        ]);
+
+        string[] RunRow(BaselineRun run) =>
+        [
+            SeedCell(run), run.InputHash, (run.IsDigestOld ? OldDigestMark : "") + run.Digest, JoinCell(run.Wrong),
+            .. headline.Select(metric => FormatValue(run, metric)),
+            JoinCell(run.Checkpoints.Select(at => FormattableString.Invariant($"{at.View.Value}:{at.Digest}"))),
+        ];
+
+        string[] MetricRow(string metric) => [metric, .. runs.Select(run => FormatValue(run, metric))];
+
+        string[] CountRow(string rate) =>
+            [rate + CountToken.Suffix, .. runs.Select(run => CountToken.Format(run.CountOf(rate)))];
+
+        static string SeedCell(BaselineRun run) => run.Key.Seed.ToString(CultureInfo.InvariantCulture);
     }
 
     /// <summary>The row of <see cref="BaselineRun.EndsHalted"/>; none if no run has it.</summary>
@@ -146,7 +157,7 @@ internal static class BaselineText
     private static string JoinCell(IEnumerable<string> words) =>
         string.Join(',', words) is { Length: > 0 } joined ? joined : MetricToken.None;
 
-    private static void Write(TextWriter text, string[][] rows)
+    private static void WriteAligned(TextWriter text, string[][] rows)
     {
         int[] widths = [.. rows[0].Select((_, column) => rows.Max(row => row[column].Length))];
         foreach (string[] row in rows)
@@ -160,6 +171,8 @@ internal static class BaselineText
         private readonly Dictionary<RunKey, Dictionary<string, CensoredValue>> figures = [];
         private readonly Dictionary<RunKey, Dictionary<string, RateCount>> counts = [];
         private readonly Dictionary<RunKey, bool?> halts = [];
+
+        /// <summary>The header row of the current table; empty between tables.</summary>
         private string[] header = [];
         private List<string> plan = [];
 
@@ -167,6 +180,7 @@ internal static class BaselineText
 
         public Version Release { get; set; } = StoredReading.Current;
 
+        /// <summary>The set that is being read. Assigning it starts a new list of plan lines.</summary>
         public string Set
         {
             get;
@@ -180,7 +194,7 @@ internal static class BaselineText
         public IReadOnlyList<BaselineRun> Runs =>
             [.. runs.Select(run => run with { EndsHalted = halts.GetValueOrDefault(run.Key) })];
 
-        public void Add(string line) => plan.Add(line);
+        public void AddPlanLine(string line) => plan.Add(line);
 
         public void ReadRow(string[] words)
         {
@@ -199,12 +213,13 @@ internal static class BaselineText
 
         private void TakeFigure(string[] words)
         {
+            string rowName = words[0];
             for (int i = 1; i < words.Length; i++)
             {
                 RunKey key = KeyOf(header[i]);
-                if (words[0] == SafetyMeasure.HaltedAtEnd.Name)
+                if (rowName == SafetyMeasure.HaltedAtEnd.Name)
                     halts.Add(key, MetricToken.Parse(words[i]) is { } flag ? flag.Value > 0 : null);
-                else if (CountToken.RateOf(words[0]) is not { } rate) Add(figures[key], words[0], words[i]);
+                else if (CountToken.RateOf(rowName) is not { } rate) AddIfMeasured(figures[key], rowName, words[i]);
                 else if (CountToken.Parse(words[i]) is { } count) counts[key].Add(rate, count);
             }
         }
@@ -212,16 +227,18 @@ internal static class BaselineText
         private void TakeRun(string[] words)
         {
             Dictionary<string, CensoredValue> measured = [];
-            for (int i = LeadingColumns.Length; i < words.Length - 1; i++) Add(measured, header[i], words[i]);
-            RunKey key = KeyOf(words[0]);
+            for (int i = LeadingColumns.Length; i < words.Length - 1; i++) AddIfMeasured(measured, header[i], words[i]);
+            (string seed, string inputHash, string digest, string failureCell) =
+                (words[0], words[1], words[2], words[3]);
+            RunKey key = KeyOf(seed);
             figures.Add(key, measured);
             counts.Add(key, []);
-            string[] failures = SplitCell(words[3]);
+            string[] failures = SplitCell(failureCell);
             // This throws for an unknown code.
             foreach (string code in failures) RunFailureCode.Sentence(code);
-            string? old = ValueAfter(OldDigestMark, words[2]);
-            runs.Add(new BaselineRun(key, words[1], old ?? words[2], [.. SplitCell(words[^1]).Select(CheckpointOf)],
-                failures, measured, plan)
+            string? old = ValueAfter(OldDigestMark, digest);
+            Checkpoint[] checkpoints = [.. SplitCell(words[^1]).Select(CheckpointOf)];
+            runs.Add(new BaselineRun(key, inputHash, old ?? digest, checkpoints, failures, measured, plan)
             {
                 IsDigestOld = old is not null,
                 Release = Release,
@@ -232,7 +249,7 @@ internal static class BaselineText
         private RunKey KeyOf(string seed) =>
             new(Scenario, Set, ulong.Parse(seed, NumberStyles.None, CultureInfo.InvariantCulture));
 
-        private static void Add(Dictionary<string, CensoredValue> figures, string metric, string word)
+        private static void AddIfMeasured(Dictionary<string, CensoredValue> figures, string metric, string word)
         {
             if (MetricToken.Parse(word) is { } value) figures.Add(metric, value);
         }

@@ -19,7 +19,6 @@ internal sealed class ChangeTests
     private readonly ChangedMetric[] metricTests, divergenceTests;
 
     /// <summary>Tests the metrics of all changed sets.</summary>
-    /// <param name="runs">The runs, compared with the baseline.</param>
     /// <param name="criteria">The comparison criteria, by scenario.</param>
     public ChangeTests(IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
     {
@@ -36,7 +35,8 @@ internal sealed class ChangeTests
         [
             .. metricTests.Where(change => catalogueOrder.ContainsKey(change.Metric))
                 .OrderByDescending(change => change.IsPrimary)
-                .ThenByDescending(change => (change.VerdictKind is VerdictKind.Worse, change.IsLikelyLoss))
+                .ThenByDescending(change => change.VerdictKind is VerdictKind.Worse)
+                .ThenByDescending(change => change.IsLikelyLoss)
                 .ThenBy(change => PlaceOf(change.VerdictKind))
                 .ThenByDescending(change => change.Metric.IsWindowMetric)
                 .ThenByDescending(change => change.Metric.IsHeadline)
@@ -58,6 +58,7 @@ internal sealed class ChangeTests
     public ChangedMetric? Find(RunKey run, MetricDefinition metric) =>
         Find(metricTests, run, metric) ?? Find(divergenceTests, run, metric);
 
+    /// <summary>A verdict's position in lists: worse first, and those without a significant change last.</summary>
     public static int PlaceOf(VerdictKind verdict) => verdict switch
     {
         VerdictKind.Worse => 0,
@@ -71,6 +72,7 @@ internal sealed class ChangeTests
     private static ChangedMetric? Find(ChangedMetric[] tests, RunKey run, MetricDefinition metric) =>
         Array.Find(tests, change => (change.Scenario, change.Set, change.Metric) == (run.Scenario, run.Set, metric));
 
+    /// <summary>Tests each changed set's share of runs with a divergence, in a family of its own.</summary>
     private static ChangedMetric[] TestDivergedRuns(
         IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
     {
@@ -88,6 +90,7 @@ internal sealed class ChangeTests
         return [.. pairs.Where(pair => pair.IsBeyondMargin).Select(pair => pair.Judge(family))];
     }
 
+    /// <summary>A set's runs as two samples: the baseline's results and the current ones.</summary>
     /// <param name="addDerived">Adds a derived metric to one side of a pair.</param>
     private static (SetSample Before, SetSample Now) BuildSamples(
         ComparedRun[] set, Func<BaselineRun, ComparedRun, BaselineRun> addDerived)
@@ -99,15 +102,14 @@ internal sealed class ChangeTests
             addDerived(line(run), run).As(name) with { Key = run.Key with { Set = name } })]);
     }
 
+    /// <summary>The paired values of every metric that a set has on both sides.</summary>
     private static IEnumerable<Pairs> PairsOf(ComparedRun[] set, Criteria criteria)
     {
         (SetSample before, SetSample now) = BuildSamples(set, SafetyMeasure.WithHalt);
-        int longer = Pairs.Of(set[0].Key, before, now, StallGuard.Metric, criteria, 0) is { Differences: var waits }
-            ? StallGuard.Longer(waits)
-            : 0;
+        Pairs? stalls = Pairs.Of(set[0].Key, before, now, StallGuard.Metric, criteria, longer: 0);
+        int longer = stalls is null ? 0 : StallGuard.Longer(stalls.Differences);
         Pairs[] pairs = [.. MetricCatalogue.WithPeriods.Append(SafetyMeasure.HaltedAtEnd)
-            .Where(metric => metric != HealthObserver.Symptoms
-                || criteria.Decides.Contains(metric.Name))
+            .Where(metric => metric != HealthObserver.Symptoms || criteria.Decides.Contains(metric.Name))
             .Select(metric => Pairs.Of(set[0].Key, before, now, metric, criteria, longer)).OfType<Pairs>()];
         // With an upgrade, divergence and halts are primary metrics too. Each has several possible metrics, so take the
         // first one that the baseline contains.
@@ -128,11 +130,14 @@ internal sealed class ChangeTests
     }
 
     /// <summary>The paired values of one metric in one parameter set: baseline and current.</summary>
+    /// <param name="Key">Any run of the set.</param>
+    /// <param name="Longer">1 if the current runs stalled longer than the baseline's, -1 if shorter, else 0. A verdict must not favour the side that stalled longer.</param>
     private sealed record Pairs(RunKey Key, MetricDefinition Metric, Criterion Criterion, Estimate Before,
         Estimate Now, Differences Differences, int Longer)
     {
         public bool IsPrimary { get; init; }
 
+        /// <summary>The medians of the absolute values, for a metric whose optimum is 0; otherwise null.</summary>
         private (Estimate Before, Estimate Now)? Absolute { get; init; }
 
         /// <summary>Whether the change exceeds the equivalence margin, or the value's censoring changed.</summary>
@@ -157,12 +162,14 @@ internal sealed class ChangeTests
 
         public ChangedMetric Judge(HypothesisFamily family)
         {
-            (VerdictKind verdict, int? seeds) = Differences.Unpaired > 0
+            (VerdictKind verdict, int? seedsNeeded) = Differences.Unpaired > 0
                 ? (VerdictKind.Incomplete, null)
                 : family.Verdict(Differences, Criterion);
+            int? moreSeeds = seedsNeeded is { } total
+                ? Math.Max(1, total - Differences.Sample!.N - Differences.EmptySeeds)
+                : null;
             return new ChangedMetric(Key.Scenario, Key.Set, Metric, Before, Now, Differences.Typical!,
-                Differences.Margin, StallGuard.Reserved(verdict, Metric, Longer),
-                seeds is { } all ? Math.Max(1, all - Differences.Sample!.N - Differences.EmptySeeds) : null)
+                Differences.Margin, StallGuard.Reserved(verdict, Metric, Longer), moreSeeds)
             { IsPrimary = IsPrimary, Absolute = Absolute };
         }
     }

@@ -22,7 +22,7 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
     /// </summary>
     public IReadOnlyList<RunNote> NewSeedFailures { get; init; } = [];
 
-    /// <summary>The story of the worst run that newly fails the check with a harm; null if none does.</summary>
+    /// <summary>The worst run that newly fails the check with a halt, divergence or other symptom, and a function that tells its story at a terminal width; null if there is no such run.</summary>
     internal (RunKey Run, Func<int?, IReadOnlyList<string>> LinesAtWidth)? Story { get; init; }
 
     /// <summary>The finished runs with new seeds. Only those in <see cref="NewSeedFailures"/> fail the check.</summary>
@@ -73,6 +73,7 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
     /// </summary>
     public IReadOnlyList<string> ReversedVerdicts { get; init; } = [];
 
+    /// <summary>The lines of <see cref="ReversedVerdicts"/>, by scenario.</summary>
     internal ILookup<string, string>? ReversalsByScenario { get; init; }
 
     /// <summary>
@@ -108,8 +109,7 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
 
     public IReadOnlyList<ComparedRun> ChangedRuns => [.. Runs.Where(run => !run.IsUnchanged)];
 
-    /// <summary>Whether the check passed. No baseline can accept a symptom or a violation for which an expectation is
-    /// not met.</summary>
+    /// <summary>Whether the check is complete, matches the baseline, and has no failure with a new seed. A symptom or invariant violation that leaves an expectation unmet fails it too, even if the baseline has the same.</summary>
     public bool IsUnchanged => WhyIncomplete is null && !HasChanged && NewSeedFailures.Count == 0
         && !Runs.Any(run => run.Now?.Unexpected.Count > 0) && !Bounds.Any(bound => bound.HasViolation);
 
@@ -164,6 +164,7 @@ internal sealed record ChangedMetric(string Scenario, string Set, MetricDefiniti
     /// <summary>The baseline and current values that <see cref="Difference"/> refers to.</summary>
     internal (Estimate Before, Estimate Now) Compared => Absolute ?? (Before, Now);
 
+    /// <summary>The size of the change, as a multiple of the equivalence margin; 0 without a margin.</summary>
     internal double InMargins => Margin > 0 ? Math.Abs(Difference.Value) / Margin.Value : 0;
 
     /// <summary>
@@ -171,11 +172,20 @@ internal sealed record ChangedMetric(string Scenario, string Set, MetricDefiniti
     /// 0, although the test calls it neither better, worse nor equivalent. The multiple-testing adjustment guards
     /// against false gains and must not hide a loss.
     /// </summary>
-    internal bool IsLikelyLoss => VerdictKind is VerdictKind.Undecided or VerdictKind.Incomplete or VerdictKind.Differs
-        && Metric.Criterion.IsHigherGood is { } isHigherGood && (IsPrimary || Metric.IsHeadline || Metric.IsTrouble)
-        && Difference is { HasInterval: true } && (isHigherGood ? Difference.High < 0 : Difference.Low > 0);
+    internal bool IsLikelyLoss
+    {
+        get
+        {
+            if (VerdictKind is not (VerdictKind.Undecided or VerdictKind.Incomplete or VerdictKind.Differs))
+                return false;
+            if (Metric.Criterion.IsHigherGood is not { } isHigherGood) return false;
+            bool isImportant = IsPrimary || Metric.IsHeadline || Metric.IsTrouble;
+            return isImportant && Difference is { HasInterval: true }
+                && (isHigherGood ? Difference.High < 0 : Difference.Low > 0);
+        }
+    }
 
-    /// <summary>The verdict in every format for people. JSON keeps the names of <see cref="CompareTable"/>.</summary>
+    /// <summary>The verdict as reports word it. check.json uses the names of <see cref="CompareTable"/>.</summary>
     internal string Verdict => VerdictKind switch
     {
         _ when IsLikelyLoss => "likely worse",

@@ -33,8 +33,8 @@ internal sealed class CheckCommand(
 
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
-    /// <summary>Runs the check.</summary>
-    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    /// <summary>Simulates the file's seeds and then any new ones, compares them with the baseline, updates the history, prints the verdict, accepts it if asked to, and writes the reports.</summary>
+    /// <returns>An <see cref="ExitCode"/>. Those above <c>ExpectationMissed</c> mean that runs are missing.</returns>
     /// <exception cref="ScenarioException">The input is invalid; nothing was written.</exception>
     public int Run(CancellationToken cancel)
     {
@@ -54,7 +54,8 @@ internal sealed class CheckCommand(
         CurrentResults current = new(file, run, baseline, output, error, columns);
         int code = current.Make(budget.Token);
         NewSeeds seeds = new(file, run, current.AsBaseline, output, error, columns);
-        int newSeedCode = code <= ExitCode.ExpectationMissed && options.NewSeeds > 0
+        bool hasAllFileRuns = code <= ExitCode.ExpectationMissed;
+        int newSeedCode = hasAllFileRuns && options.NewSeeds > 0
             ? seeds.Try(options.Date, options.NewSeeds, budget.Token)
             : ExitCode.Ok;
         bool hasInternalError = code is ExitCode.Inconsistent || newSeedCode is ExitCode.Inconsistent;
@@ -64,14 +65,14 @@ internal sealed class CheckCommand(
         if (wasStopped && !isInterrupted)
             error.Write("the time limit (--budget) was reached; repeat the command to resume\n");
 
+        string? whyIncomplete = hasAllFileRuns ? null : Incomplete.RunsMissing;
         Check check = RequireFinishedSeeds(current.Compared(options.Date, baseline) with
         {
             NewSeedFailures = seeds.Found,
             NewRuns = seeds.Runs,
             Unfinished = seeds.Unfinished,
             Failed = [.. current.Failed.Concat(seeds.Failed).Select(RunNote.Of)],
-            WhyIncomplete = hasInternalError ? Incomplete.InternalError
-                : code > ExitCode.ExpectationMissed ? Incomplete.RunsMissing : null,
+            WhyIncomplete = hasInternalError ? Incomplete.InternalError : whyIncomplete,
         });
         string? folder = ResultsFolder.Find(run.Out, run.File);
         if (isInterrupted)
@@ -93,10 +94,12 @@ internal sealed class CheckCommand(
             check = check with { Beginning = DescribeOnset(current.Planned(first.Key), first, older, cancel) };
         // Update the history even if runs with new seeds did not finish. Skip the update if runs with the file's seeds
         // are missing, as their median would be partial.
-        string? saveError = folder is null || code > ExitCode.ExpectationMissed ? null
-            : TrySave(() => check = WithHistory(check, file, current, folder));
-        foreach (string note in current.CommaNotes.Except(check.IsUnchanged ? [] : current.Notes)
-            .Concat(current.ScopeIn(baseline).Notes())) output.Write($"{note}\n");
+        string? saveError = null;
+        if (folder is not null && hasAllFileRuns)
+            saveError = TrySave(() => check = WithHistory(check, file, current, folder));
+        // A failing check prints current.Notes with its changes, so do not print them here too.
+        IEnumerable<string> commaNotes = current.CommaNotes.Except(check.IsUnchanged ? [] : current.Notes);
+        foreach (string note in commaNotes.Concat(current.ScopeIn(baseline).Notes())) output.Write($"{note}\n");
         if (!wasStopped && !check.IsUnchanged)
             check = CheckStory.Added(check, options.Accept is null ? current : null, seeds, run, error, budget.Token);
         Print(check, current.Notes);
@@ -123,10 +126,9 @@ internal sealed class CheckCommand(
         else if (saveError is not null) error.Write($"{saveError}\n");
         check = CheckFiles.Write(run, check, current.Page!, line => error.Write(line + "\n"));
         if (check.WhyIncomplete is { } unjudged) error.Write(Incomplete.Text(unjudged) + "\n");
-        return hasInternalError ? ExitCode.Inconsistent
-            : check.WhyIncomplete is not null ? ExitCode.InputOutputFailure
-            : check.IsUnchanged ? ExitCode.Ok
-            : ExitCode.ExpectationMissed;
+        if (hasInternalError) return ExitCode.Inconsistent;
+        if (check.WhyIncomplete is not null) return ExitCode.InputOutputFailure;
+        return check.IsUnchanged ? ExitCode.Ok : ExitCode.ExpectationMissed;
 
         // A check cannot pass with unfinished new seeds, even after --accept.
         Check RequireFinishedSeeds(Check candidate) => candidate.IsUnchanged && newSeedCode > ExitCode.ExpectationMissed
@@ -152,10 +154,7 @@ internal sealed class CheckCommand(
         };
     }
 
-    /// <summary>
-    /// Advice on copying the old history, for a check that starts a new history because the scenario file may have
-    /// moved.
-    /// </summary>
+    /// <summary>Advice to copy the old history, in case a new one starts only because the file moved.</summary>
     private IEnumerable<string> AdviseOnNewHistory(Check check, string folder)
     {
         string path = Path.Combine(folder, HistoryFolder.Name);
@@ -170,8 +169,7 @@ internal sealed class CheckCommand(
                 + "copy the files of the old history folder there to keep that history";
     }
 
-    /// <summary>Saves state for later checks.</summary>
-    /// <returns>The error message; null on success.</returns>
+    /// <summary>Saves state for later checks, and returns the error message, or null on success.</summary>
     private string? TrySave(Action write)
     {
         try
@@ -227,7 +225,7 @@ internal sealed class CheckCommand(
             return;
         }
 
-        bool isSameFile = !notes.Any();
+        bool hasPlanNotes = notes.Any();
         TextWriter writer = options.Accept is null || check.NewSeedFailures.Count > 0 ? error : output;
         writer.Write($"\n{run.File}: {answer}");
         foreach (string line in CheckText.Warnings(check).Concat(CheckText.Changes(check)))
@@ -250,7 +248,7 @@ internal sealed class CheckCommand(
         foreach (string line in check.Beginning) writer.Write($"{line}\n");
         if (check.Beginning.Count == 0 && CheckText.DiffCommandFor(check) is { } command)
         {
-            bool isBuildTheCause = isSameFile && check.EarliestDifferingRun is { HostChange: null }
+            bool isBuildTheCause = !hasPlanNotes && check.EarliestDifferingRun is { HostChange: null }
                 && !check.Runs.Any(comparedRun => comparedRun.IsCauseUnknown);
             writer.Write((isBuildTheCause
                 ? "The scenario file is unchanged, so the cause is the FlowSim build; see its release notes.\n"
@@ -266,7 +264,6 @@ internal sealed class AcceptedFile(string path)
     public void Keep(byte[] text) => NewFile.Replace(path, stream => stream.Write(text));
 
     /// <summary>Describes each changed line, ignoring comments; empty if no copy was saved.</summary>
-    /// <param name="text">The file's current content.</param>
     public IReadOnlyList<string> Edits(string name, byte[] text) =>
         File.Exists(path) ? [.. CompareLines(name, Lines(File.ReadAllBytes(path)), Lines(text))] : [];
 

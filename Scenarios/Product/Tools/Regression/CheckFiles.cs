@@ -50,26 +50,28 @@ internal sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<str
     /// <summary>All sets, in the order of the plan.</summary>
     public static IReadOnlyList<CheckedSet> List(Check check)
     {
-        ILookup<(string, string), ChangedMetric> moved = check.ChangedMetrics.ToLookup(change => (change.Scenario,
-            change.Set));
+        ILookup<(string, string), ChangedMetric> moved =
+            check.ChangedMetrics.ToLookup(change => (change.Scenario, change.Set));
         ILookup<(string, string), RunNote> missed = check.Missed.ToLookup(note => (note.Run.Scenario, note.Run.Set));
-        return
-        [
-            .. check.Runs.GroupBy(run => (run.Key.Scenario, run.Key.Set)).Select(set =>
-                new CheckedSet(set.Key.Scenario, set.Key.Set,
-                [
-                    .. CheckText.DescribeSet(check, [.. set], hasSafety: true), .. CheckText.Unexpected([.. set]),
-                    .. CheckText.Violated(check.Bounds.Where(bound => bound.Matches(set.Key.Scenario, set.Key.Set))),
-                    .. check.Story is { } story && set.Any(run => run.Key == story.Run)
-                        ? story.LinesAtWidth(null)
-                        : [],
-                    .. set.Contains(check.RunToReplay) ? check.Beginning : [],
-                    .. moved[set.Key].Where((change,
-                        i) => change.IsPrimary || i < MaxFigures).Select(CheckText.DescribeMetric),
-                    .. missed[set.Key].Select(note => note.Line),
-                    .. check.ReversalsByScenario?[set.Key.Scenario] ?? [],
-                ])),
-        ];
+        return [.. check.Runs.GroupBy(run => (run.Key.Scenario, run.Key.Set))
+            .Select(runs => Describe(runs.Key.Scenario, runs.Key.Set, [.. runs]))];
+
+        CheckedSet Describe(string scenario, string set, ComparedRun[] runs)
+        {
+            List<string> lines =
+            [
+                .. CheckText.DescribeSet(check, runs, hasSafety: true), .. CheckText.Unexpected(runs),
+                .. CheckText.Violated(check.Bounds.Where(bound => bound.Matches(scenario, set))),
+            ];
+            if (check.Story is { } story && runs.Any(run => run.Key == story.Run))
+                lines.AddRange(story.LinesAtWidth(null));
+            if (runs.Contains(check.RunToReplay)) lines.AddRange(check.Beginning);
+            lines.AddRange(moved[(scenario, set)].Where((change, i) => change.IsPrimary || i < MaxFigures)
+                .Select(CheckText.DescribeMetric));
+            lines.AddRange(missed[(scenario, set)].Select(note => note.Line));
+            lines.AddRange(check.ReversalsByScenario?[scenario] ?? []);
+            return new CheckedSet(scenario, set, lines);
+        }
     }
 }
 
@@ -86,10 +88,10 @@ internal static class CheckMarkdown
     {
         StringBuilder text = new();
         int bytes = 0, omitted = 0;
+        IEnumerable<string> findings =
+            check.Findings.Select(entry => $"{entry.Scenario}: {CheckText.Line(entry.Finding)}");
         foreach (string line in Lines(check).Concat(NewSeedText.Markdown(check))
-            .Concat(List("Bounds:", CheckText.Bounds(check))).Concat(
-            List("Findings, accepted or not:",
-                check.Findings.Select(entry => $"{entry.Scenario}: {CheckText.Line(entry.Finding)}"))))
+            .Concat(List("Bounds:", CheckText.Bounds(check))).Concat(List("Findings, accepted or not:", findings)))
         {
             int lineBytes = Encoding.UTF8.GetByteCount(line) + 1;
             if (omitted > 0 || bytes + lineBytes > MaxBytes)
@@ -137,7 +139,10 @@ internal static class CheckMarkdown
         foreach (string line in List("Missed expectations:", check.Missed.Select(note => note.Line))) yield return line;
     }
 
-    private static IEnumerable<string> List(string title, IEnumerable<string> lines) =>
-        lines.Select((line, i) => (i > 0 ? "" : title.Length > 0 ? $"\n{title}\n\n" : "\n")
-            + $"- {Quote.Markdown(line)}");
+    /// <summary>A list under its title, if that is not empty; nothing at all without lines.</summary>
+    private static IEnumerable<string> List(string title, IEnumerable<string> lines)
+    {
+        string heading = title.Length > 0 ? $"\n{title}\n\n" : "\n";
+        return lines.Select((line, i) => (i == 0 ? heading : "") + $"- {Quote.Markdown(line)}");
+    }
 }

@@ -8,7 +8,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>The format of <c>check.json</c>.</summary>
+/// <summary>The format of <c>check.json</c>. Its property names are released, and the descriptions become the manual's reference page.</summary>
 internal sealed partial record CheckJson(
     [property: Description("`flowsim-check/1`. Fields may be added, and never change their meaning.")] string Format,
     [property: Description("The scenario file.")] string File,
@@ -66,14 +66,15 @@ internal sealed partial record CheckJson(
 
     private static CheckJson Of(Check check) => new("flowsim-check/1", check.File, check.Date, Build.Name,
         check.IsUnchanged, check.WhyIncomplete, CheckText.Answer(check),
-        [.. check.Runs.Select(run => Run.Of(run, check.Since))],
-        [.. check.ChangedMetrics.OrderBy(change => ChangeTests.PlaceOf(change.VerdictKind)).Select(Figure.Of)],
+        Runs: [.. check.Runs.Select(run => Run.Of(run, check.Since))],
+        Moved: [.. check.ChangedMetrics.OrderBy(change => ChangeTests.PlaceOf(change.VerdictKind)).Select(Figure.Of)],
         check.Beginning,
-        [.. check.Missed.Select(note => note.Line)], check.ReversedVerdicts,
-        [.. check.NewSeedFailures.Select(note => note.Line)],
-        [.. check.Failed.Select(note => note.Line)])
+        Missed: [.. check.Missed.Select(note => note.Line)],
+        Turned: check.ReversedVerdicts,
+        Found: [.. check.NewSeedFailures.Select(note => note.Line)],
+        Failed: [.. check.Failed.Select(note => note.Line)])
     {
-        // Released entries keep their places.
+        // The count of diverged runs goes last, so that the entries of earlier releases keep their indexes.
         Safety = [.. check.SafetyChanges
             .OrderBy(change => change.Measure.Metric == Analysis.Metrics.RateMetrics.DivergedRun)
             .Select(Count.Of)],
@@ -193,8 +194,13 @@ internal sealed partial record CheckJson(
             since.TryGetValue(run.Key, out DateOnly date) ? date : null, run.DifferingMetrics,
             [.. (run.Now?.Wrong ?? []).Select(RunFailureCode.Sentence)]);
 
-        private static string StateOf(ComparedRun run) => run.Before is null ? "new" : run.Now is null ? "gone"
-            : run.IsUnchanged ? "unchanged" : "changed";
+        private static string StateOf(ComparedRun run) => run switch
+        {
+            { Before: null } => "new",
+            { Now: null } => "gone",
+            { IsUnchanged: true } => "unchanged",
+            _ => "changed",
+        };
     }
 
     /// <summary>A metric that changed by more than its margin.</summary>

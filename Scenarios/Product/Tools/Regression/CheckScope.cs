@@ -33,16 +33,19 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
     {
         if (selection.HasAllScenarios) return true;
         string name = NameInFile(scenario);
-        if (Tag is null)
-            return ((string[])[scenario, name]).Contains(selection.Scenario);
+        if (Tag is null) return selection.Scenario == scenario || selection.Scenario == name;
         if (FindSuccessor(name) is { } now) return selection.IsTagged(now.Scenario) || HadTag(name) is true;
         // Without stored tags, any deleted scenario may have had the tag.
         return HadTag(name) is not false;
     }
 
     /// <summary>The check's tag, if a scenario was accepted with it and is now in the file without it.</summary>
-    public string? LostTag(string scenario) => NameInFile(scenario) is var name && HadTag(name) is true
-        && FindSuccessor(name) is { } now && !selection.IsTagged(now.Scenario) ? Tag : null;
+    public string? LostTag(string scenario)
+    {
+        string name = NameInFile(scenario);
+        if (HadTag(name) is not true || FindSuccessor(name) is not { } now) return null;
+        return selection.IsTagged(now.Scenario) ? null : Tag;
+    }
 
     /// <summary>The baseline after <c>--accept</c>. A scenario that lost the tag was not simulated, so it keeps its
     /// runs, for the checks that still select it.</summary>
@@ -82,6 +85,7 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
             IsTagLine(line) ? Line(TagsOf(run)!.Except([tag])) : line)],
     };
 
+    /// <summary>Whether the baseline has the scenario with the selected tag; null if it stores no tags for it.</summary>
     private bool? HadTag(string name) => accepted[name].Select(TagsOf).FirstOrDefault()?.Contains(Tag);
 
     /// <summary>A run of the file's scenario with this name, or of a new scenario with the same inputs; null if the
@@ -89,9 +93,15 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
     private PlannedRun? FindSuccessor(string name)
     {
         if (successors.TryGetValue(name, out PlannedRun? known)) return known;
-        return successors[name] = planned[name].FirstOrDefault() ?? planned.Where(runs => !accepted.Contains(runs.Key))
-            .SelectMany(runs => runs).OrderByDescending(run => selection.IsTagged(run.Scenario))
-            .FirstOrDefault(run => accepted[name].Take(1).Any(first =>
-                first.Key.Seed == run.Spec.Seed && first.Matches(run)));
+        return successors[name] = planned[name].FirstOrDefault() ?? FindRenamed(name);
+    }
+
+    /// <summary>A run of a scenario that is not in the baseline, but has the inputs of the named one's first accepted run. A scenario with the selected tag is preferred.</summary>
+    private PlannedRun? FindRenamed(string name)
+    {
+        if (accepted[name].FirstOrDefault() is not { } first) return null;
+        return planned.Where(runs => !accepted.Contains(runs.Key)).SelectMany(runs => runs)
+            .OrderByDescending(run => selection.IsTagged(run.Scenario))
+            .FirstOrDefault(run => first.Key.Seed == run.Spec.Seed && first.Matches(run));
     }
 }

@@ -24,37 +24,55 @@ internal static class CheckSummary
             .Concat(DescribeNewFailures(check)).Concat(DescribeWindowChanges(check)).Take(MaxSentences)];
         (ScenarioName Scenario, string Text)[] others =
             [.. check.Baseline.Runs.Count == 0 ? [] : DescribeOtherChanges(check)];
-        ChangedMetric[] moved = [.. check.ChangedMetrics
-            .Where(change => change.Difference.Censoring is not CensoringKind.InPart)
-            .Where(change => check.SafetyChanges.Count == 0 || change.IsPrimary || change.Metric.IsWindowMetric
-                || change.VerdictKind is VerdictKind.Worse)
-            .DistinctBy(change => change.Metric.Name)];
-        string why = check.WhyIncomplete is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
-        // Keep the headline short; the list of changes and the key numbers give the rest.
-        string answer = check.SafetyChanges.Count == 0 ? CheckText.Answer(check)
-            : HaltSummary.Opening(check) + CheckText.Lead(check, max: 1) + NewSeedText.Clause(check);
+        ChangedMetric[] notable = NotableMetrics(check);
+        string headline = Headline(check);
         MetricHistory[] charts =
             [.. check.History.Where(history => history.HasCourse).SelectMany(history => history.Charts())];
-        return new PageNews($"Check of {check.Date:yyyy-MM-dd}: {why}{answer}", !check.IsUnchanged)
+        string[] changes =
+        [
+            .. severe.Select(change => change.Text), .. DescribeEdits(check).Take(MaxSentences),
+            .. others.Take(MaxSentences - severe.Length).Select(change => change.Text),
+            .. notable.Skip(MaxPictures).Take(MaxLines).Select(Line),
+        ];
+        ScenarioName? mostChanged = check.SafetyChanges.FirstOrDefault(change => change.IsRise)?.Run.Origin
+            ?? severe.Concat(others).FirstOrDefault().Scenario;
+        return new PageNews(headline, !check.IsUnchanged)
         {
-            Changes = [.. severe.Select(change => change.Text).Concat(DescribeEdits(check).Take(MaxSentences))
-                .Concat(others.Take(MaxSentences - severe.Length).Select(change => change.Text))
-                .Concat(moved.Skip(MaxPictures).Select(Line)).Take(MaxLines), .. check.Searches,
-                .. check.HistoryNotes.Take(1)],
-            Pictures = [.. moved.Take(MaxPictures).Select(change => Picture(check, change))],
-            Opens = (check.SafetyChanges.FirstOrDefault(change => change.IsRise)?.Run.Origin
-                ?? severe.Concat(others).FirstOrDefault().Scenario)?.InFile,
+            Changes = [.. changes.Take(MaxLines), .. check.Searches, .. check.HistoryNotes.Take(1)],
+            Pictures = [.. notable.Take(MaxPictures).Select(change => Picture(check, change))],
+            Opens = mostChanged?.InFile,
             Numbers = [.. Numbers(check)],
             Sets = [.. check.Runs.GroupBy(run => $"{run.Key.Scenario}, {run.Key.Set}")
                 .Select(set => (set.Key, set.Count(run => !run.IsUnchanged), set.Count()))],
             History = charts.Length > 0 ? new History(charts) : null,
-            NewSeeds = check.NewRuns.Count + check.HistoryNotes.Count == 0 && !NewSeedText.Pools(check).Any() ? null
-                : new SeedPools(NewSeedText.Heading(check) ?? "",
-                    [.. NewSeedText.Findings(check.NewRuns).Select(run => new SeedFinding(run.Finding!, run.Hint))],
-                    [.. NewSeedText.Pools(check).Select(pool =>
-                        new SeedPool(pool.Heading, [.. pool.Rates.Select(pool.Line)]))],
-                    check.HistoryNotes),
+            NewSeeds = NewSeedSection(check),
         };
+    }
+
+    /// <summary>The verdict with its date. It names only one safety change, as the lines below give the rest.</summary>
+    private static string Headline(Check check)
+    {
+        string incomplete = check.WhyIncomplete is { } reason ? $"{Incomplete.Text(reason)}; " : "";
+        string answer = check.SafetyChanges.Count == 0 ? CheckText.Answer(check)
+            : HaltSummary.Opening(check) + CheckText.Lead(check, max: 1) + NewSeedText.Clause(check);
+        return $"Check of {check.Date:yyyy-MM-dd}: {incomplete}{answer}";
+    }
+
+    /// <summary>The changed metrics to show, each once. Beside a safety change, only the important ones are shown.</summary>
+    private static ChangedMetric[] NotableMetrics(Check check) => [.. check.ChangedMetrics
+        .Where(change => change.Difference.Censoring is not CensoringKind.InPart)
+        .Where(change => check.SafetyChanges.Count == 0 || change.IsPrimary || change.Metric.IsWindowMetric
+            || change.VerdictKind is VerdictKind.Worse)
+        .DistinctBy(change => change.Metric.Name)];
+
+    private static SeedPools? NewSeedSection(Check check)
+    {
+        if (check.NewRuns.Count + check.HistoryNotes.Count == 0 && !NewSeedText.Pools(check).Any()) return null;
+        IEnumerable<SeedFinding> findings =
+            NewSeedText.Findings(check.NewRuns).Select(run => new SeedFinding(run.Finding!, run.Hint));
+        IEnumerable<SeedPool> pools =
+            NewSeedText.Pools(check).Select(pool => new SeedPool(pool.Heading, [.. pool.Rates.Select(pool.Line)]));
+        return new SeedPools(NewSeedText.Heading(check) ?? "", [.. findings], [.. pools], check.HistoryNotes);
     }
 
     private static IEnumerable<KeyNumber> Numbers(Check check)
@@ -74,7 +92,7 @@ internal static class CheckSummary
             Invariant($"{check.Runs.Count(run => run.Before is null)} new, ")
                 + Invariant($"{check.Runs.Count(run => run.Now is null)} removed"))
         { Tone = check.IsUnchanged ? Tone.Good : Tone.Plain };
-        KeyNumber metrics = new("Metrics that are significantly worse", Invariant($"{worse}"),
+        KeyNumber worseMetrics = new("Metrics that are significantly worse", Invariant($"{worse}"),
             (likely > 0 ? Invariant($"{likely} likely worse; ") : "")
                 + Invariant($"{check.ChangedMetrics.Count} changed by more than their margin"))
         { Tone = worse > 0 ? Tone.Bad : Tone.Plain };
@@ -86,56 +104,53 @@ internal static class CheckSummary
             "halts, divergence and missed expectations")
         { Tone = findings > 0 ? Tone.Bad : Tone.Plain };
         // The summary has room for only three key numbers. If a safety change takes one, show only one of the next two.
-        if (check.SafetyChanges.Count == 0 || failed == 0) yield return metrics;
+        if (check.SafetyChanges.Count == 0 || failed == 0) yield return worseMetrics;
         if (check.SafetyChanges.Count == 0 || failed > 0)
             yield return failed == 0 && check.NewRuns.Count > 0 ? added : failures;
     }
 
-    /// <summary>
-    /// The changes in halts, incorrect seals and divergence, except the first, which is in the headline.
-    /// </summary>
-    private static IEnumerable<(ScenarioName Scenario,
-        string Text)> DescribeSafetyChanges(Check check) => check.SafetyChanges
-        .DistinctBy(change => (change.Measure, change.IsRise)).Union(check.SafetyChanges).Skip(1)
-        .Select(change => (change.Run.Origin, $"{change.Run.Scenario}, set {change.Run.Set}: {change.Text}"));
+    /// <summary>The changes in halts, incorrect seals and divergence, except the first, which is in the headline. One change per measure and direction precedes the others.</summary>
+    private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeSafetyChanges(Check check) =>
+        check.SafetyChanges.DistinctBy(change => (change.Measure, change.IsRise)).Union(check.SafetyChanges).Skip(1)
+            .Select(change => (change.Run.Origin, $"{change.Run.Scenario}, set {change.Run.Set}: {change.Text}"));
 
-    private static IEnumerable<(ScenarioName Scenario,
-        string Text)> DescribeWindowChanges(Check check) => check.ChangedRuns
-        .Select(run => (Scenario: run.Key.Origin, Text: CountedWindow.Change(run)))
-        .Where(entry => entry.Text is not null)
-        .Distinct().Select(entry => (entry.Scenario, $"{entry.Scenario}: {entry.Text}"));
+    private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeWindowChanges(Check check) =>
+        check.ChangedRuns.Select(run => (Scenario: run.Key.Origin, Text: CountedWindow.Change(run)))
+            .Where(entry => entry.Text is not null)
+            .Distinct().Select(entry => (entry.Scenario, $"{entry.Scenario}: {entry.Text}"));
 
     /// <summary>Failures that the baseline does not accept; chain failures before missed expectations.</summary>
-    private static IEnumerable<(ScenarioName Scenario,
-        string Text)> DescribeNewFailures(Check check) => check.ChangedRuns
-        .SelectMany(run => run.NewFailures, (run, word) => (Run: run, Word: word))
-        .GroupBy(entry => (Scenario: entry.Run.Key.Origin, entry.Word), entry => entry.Run)
-        .OrderBy(runs => RunFailureCode.IsMissed(runs.Key.Word))
-        .Select(runs => (runs.Key.Scenario, $"{NameOf([.. runs])}: "
-            + CheckText.DescribeFailure(runs.Key.Word, runs.Count())))
+    private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeNewFailures(Check check) =>
+        (from run in check.ChangedRuns
+         from code in run.NewFailures
+         group run by (Scenario: run.Key.Origin, Code: code) into runs
+         orderby RunFailureCode.IsMissed(runs.Key.Code)
+         select (runs.Key.Scenario, $"{NameOf([.. runs])}: {CheckText.DescribeFailure(runs.Key.Code, runs.Count())}"))
         .Concat(check.NewSeedFailures.Select(note => (note.Run.Origin, note.Line)));
 
-    /// <summary>
-    /// A line per scenario on its changes other than new failures, then a line on where a trace first differs from the
-    /// older build's.
-    /// </summary>
-    private static IEnumerable<(ScenarioName Scenario,
-        string Text)> DescribeOtherChanges(Check check) => check.ChangedRuns
-        .Where(run => run.HasOtherTrace || !run.NewFailures.Any())
-        .GroupBy(run => run.Key.Origin).Select(changed =>
+    /// <summary>A line per scenario on its changes other than new failures, then a line on where a trace first differs from the older build's.</summary>
+    private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeOtherChanges(Check check)
+    {
+        foreach (IGrouping<ScenarioName, ComparedRun> changed in check.ChangedRuns
+            .Where(run => run.HasOtherTrace || !run.NewFailures.Any()).GroupBy(run => run.Key.Origin))
         {
-            HashSet<RunKey> sets = [.. changed.Select(run => run.Key with { Seed = 0 })];
-            ComparedRun[] all = [.. check.Runs.Where(run => sets.Contains(run.Key with { Seed = 0 }))];
-            return (changed.Key,
-                $"{NameOf([.. changed])}: {CheckText.DescribeSet(check, all, hasSafety: false).First()}");
-        })
-        .Concat(check.Beginning.Take(1).Select(line => (check.RunToReplay!.Key.Origin, line)));
+            HashSet<RunKey> sets = [.. changed.Select(run => run.Key.WithoutSeed())];
+            ComparedRun[] runsOfSets = [.. check.Runs.Where(run => sets.Contains(run.Key.WithoutSeed()))];
+            string firstChange = CheckText.DescribeSet(check, runsOfSets, hasSafety: false).First();
+            yield return (changed.Key, $"{NameOf([.. changed])}: {firstChange}");
+        }
+
+        if (check.Beginning is [var firstDifference, ..]) yield return (check.RunToReplay!.Key.Origin, firstDifference);
+    }
 
     /// <summary>Edits to the scenario file: the changed lines if known, or else the plan differences.</summary>
-    private static IEnumerable<string> DescribeEdits(Check check) => !check.HasChanged ? []
-        : check.Edits.Count > 0 ? check.Edits
-        : check.ChangedRuns.Where(run => run is { HasOtherInputs: true, Before: not null, Now: not null })
+    private static IEnumerable<string> DescribeEdits(Check check)
+    {
+        if (!check.HasChanged) return [];
+        if (check.Edits.Count > 0) return check.Edits;
+        return check.ChangedRuns.Where(run => run is { HasOtherInputs: true, Before: not null, Now: not null })
             .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct();
+    }
 
     private static string Line(ChangedMetric moved) => $"{moved.Verdict}: "
         + PageNews.Moved(moved.Metric, moved.Before, moved.Now) + $" ({moved.Scenario}, set {moved.Set})";
@@ -164,8 +179,11 @@ internal static class CheckSummary
     private static string NameOf(IReadOnlyList<ComparedRun> runs)
     {
         string[] sets = [.. runs.Select(run => run.Key.Set).Distinct()];
-        return $"{runs[0].Key.Scenario}, " + (sets.Length == 1 ? $"set {sets[0]}"
-            : sets.Length <= MaxSets ? $"sets {string.Join(", ", sets)}"
-            : Invariant($"{sets.Length} sets"));
+        return $"{runs[0].Key.Scenario}, " + sets.Length switch
+        {
+            1 => $"set {sets[0]}",
+            <= MaxSets => $"sets {string.Join(", ", sets)}",
+            _ => Invariant($"{sets.Length} sets"),
+        };
     }
 }

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Html;
 using FlowSim.Analysis.Result;
@@ -8,7 +9,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>Formats the result of a check as text.</summary>
+/// <summary>Words a check for all its reports: the one-sentence verdict, the changes of each parameter set, the table of changed metrics, and suggested commands. A safety change is one in halts, incorrect seals or divergence.</summary>
 internal static class CheckText
 {
     private const int MaxChangedMetrics = 12;
@@ -53,24 +54,25 @@ internal static class CheckText
         string baseline = Path.GetFileName(Baseline.PathOf(check.File));
         if (check is { WhyIncomplete: not null, Runs.Count: 0 }) return $"no run was compared with {baseline}";
         if (!check.HasChanged && check.NewSeedFailures.Count == 0)
+        {
+            IEnumerable<string> reevaluated =
+                check.ReevaluatedVerdicts.Select(line => $"; this build evaluates the same runs differently: {line}");
             return (check.WhyIncomplete is null ? "unchanged: " : "so far ")
                 + $"{Runs(check.Runs.Count)} {(check.Runs.Count == 1 ? "matches" : "match")} {baseline}"
-                + DescribeAcceptedFailures(check) + string.Concat(
-                    check.ReevaluatedVerdicts
-                        .Select(line => $"; this build evaluates the same runs differently: {line}"));
+                + DescribeAcceptedFailures(check) + string.Concat(reevaluated);
+        }
+
         if (check.Baseline.Runs.Count == 0)
             return Invariant($"there is no {baseline} yet: {RunsAre(check.Runs.Count)} new");
-        string[] parts =
-        [
-            check.ChangedRuns.Count == 0 ? "" : Invariant($"{check.ChangedRuns.Count} of {Runs(check.Runs.Count)} ")
-                + $"{(check.ChangedRuns.Count == 1 ? "differs" : "differ")} from {baseline}",
-            check.ReversedVerdicts.Count == 0 ? "" : "a model variant reverses a verdict",
-            check.NewSeedFailures.Count == 0 ? ""
-                : Invariant($"{Runs(check.NewSeedFailures.Count)} with new seeds failed"),
-        ];
-        return (check.SafetyChanges.Count == 0 ? "" : $"{Lead(check, MaxLeading)}; ")
-            + string.Join(", and ", parts.Where(part => part.Length > 0)) + DescribeDroppedScenarios(check)
-            + DescribeChange(check);
+        List<string> parts = [];
+        int changed = check.ChangedRuns.Count;
+        if (changed > 0)
+            parts.Add(Invariant($"{changed} of {Runs(check.Runs.Count)} ")
+                + $"{(changed == 1 ? "differs" : "differ")} from {baseline}");
+        if (check.ReversedVerdicts.Count > 0) parts.Add("a model variant reverses a verdict");
+        if (check.NewSeedFailures.Count > 0) parts.Add($"{Runs(check.NewSeedFailures.Count)} with new seeds failed");
+        string headline = check.SafetyChanges.Count == 0 ? "" : $"{Lead(check, MaxLeading)}; ";
+        return headline + string.Join(", and ", parts) + DescribeDroppedScenarios(check) + DescribeChange(check);
     }
 
     /// <summary>The verdict's clause on accepted scenarios that the check no longer covers; empty for none.</summary>
@@ -83,32 +85,31 @@ internal static class CheckText
         let verb = same.Count() == 1 ? "is" : "are"
         select same.Key is { } tag ? $"; {names} lost the tag '{tag}'" : $"; {names} {verb} no longer in the file");
 
-    /// <summary>
-    /// The headline: new forks and invariant violations, then the largest change in each safety measure.
-    /// </summary>
-    /// <param name="check">A check with at least one safety change.</param>
-    /// <param name="max">How many changes to name.</param>
+    /// <summary>New forks and invariant violations, then the largest change in up to <paramref name="max"/> safety measures.</summary>
     internal static string Lead(Check check, int max)
     {
-        bool isOneSet = check.Runs.DistinctBy(run => run.Key with { Seed = 0 }).Count() == 1;
+        bool isOneSet = check.Runs.DistinctBy(run => run.Key.WithoutSeed()).Count() == 1;
         bool isOneScenario = check.Runs.DistinctBy(run => run.Key.Scenario).Count() == 1;
         SafetyChange[] named = [.. check.SafetyChanges.DistinctBy(change => (change.Measure, change.IsRise)).Take(max)];
-        string[] clauses =
+        List<string> clauses =
         [
             .. CountCodes(check.ChangedRuns.SelectMany(run => run.NewFailures).Where(IsMostSevere))
                 .Select(failure => DescribeFailure(failure.Code, failure.Count)),
-            .. named.Select(
-                change => change.What + (isOneSet ? "" : " in " + (isOneScenario ? "" : $"{change.Run.Scenario}, ")
-                + $"set {change.Run.Set}") + change.Verdict),
-            .. check.SafetyChanges.Count - named.Length is > 0 and var more
-                ? [Invariant($"{more} more {(more == 1 ? "change" : "changes")} in halts or divergence")]
-                : (string[])[],
-            .. check.ChangedRuns.Any(run => CountedWindow.Change(run) is not null
-                && named.Any(change => change.Run with { Seed = 0 } == run.Key with { Seed = 0 }))
-                ? ["the divergence window changed too"]
-                : (string[])[],
+            .. named.Select(change => change.What + Location(change.Run) + change.Verdict),
         ];
+        int more = check.SafetyChanges.Count - named.Length;
+        if (more > 0)
+            clauses.Add(Invariant($"{more} more {(more == 1 ? "change" : "changes")} in halts or divergence"));
+        bool hasOtherWindow = check.ChangedRuns.Any(run => CountedWindow.Change(run) is not null
+            && named.Any(change => change.Run.WithoutSeed() == run.Key.WithoutSeed()));
+        if (hasOtherWindow) clauses.Add("the divergence window changed too");
         return string.Join("; ", clauses);
+
+        string Location(RunKey run)
+        {
+            if (isOneSet) return "";
+            return isOneScenario ? $" in set {run.Set}" : $" in {run.Scenario}, set {run.Set}";
+        }
     }
 
     private static bool IsMostSevere(string code) => code is RunFailureCode.Broken or RunFailureCode.Forked;
@@ -147,10 +148,9 @@ internal static class CheckText
                 sets.MaxBy(change => (IsWorse(change), change.IsLikelyLoss, IsOpenPrimary(change), !IsOpen(change)))!)];
         // Improved metrics must not hide a likely loss or a primary metric without a verdict.
         string open = NameByVerdict(mostSevere.Where(IsOpenPrimary));
-        string worse = NameByVerdict(mostSevere.Where(IsWorse))
-            + LikelyLosses(
-                check.ChangedMetrics.Where(change =>
-                    mostSevere.Any(gravest => gravest.IsLikelyLoss && gravest.Metric == change.Metric)));
+        IEnumerable<ChangedMetric> atWorstLikelyLoss = check.ChangedMetrics
+            .Where(change => mostSevere.Any(gravest => gravest.IsLikelyLoss && gravest.Metric == change.Metric));
+        string worse = NameByVerdict(mostSevere.Where(IsWorse)) + LikelyLosses(atWorstLikelyLoss);
         if (worse.Length > 0) return worse + open;
         if (check.ChangedMetrics.All(change => change.VerdictKind is VerdictKind.Undecided))
             return "; the metric changes are inconclusive, add seeds to the file and its baseline";
@@ -171,31 +171,29 @@ internal static class CheckText
         from alike in moved.GroupBy(change => change.Verdict, change => change.Metric.DisplayName)
         let metrics = alike.Distinct().ToArray()
         select $"; {alike.Key}: {string.Join(", ", metrics.Take(MaxLeading))}"
-            + (metrics.Length > MaxLeading ? Invariant($" and {metrics.Length - MaxLeading} more") : ""));
+            + AndMore(metrics.Length, MaxLeading));
 
-    /// <summary>
-    /// The clause on metrics that probably worsened; empty for none. For instance <c>; likely worse: p99 finality
-    /// latency (5.21 to 6.71 s)</c>.
-    /// </summary>
+    /// <summary>Such as "; likely worse: p99 finality latency (5.21 to 6.71 s)"; empty for none.</summary>
     private static string LikelyLosses(IEnumerable<ChangedMetric> moved)
     {
         ChangedMetric[] losses = [.. moved.Where(change => change.IsLikelyLoss)
-            .OrderByDescending(change =>
-                (change.IsPrimary, change.Metric.IsHeadline, change.Metric.Unit is "s", change.InMargins))
+            .OrderByDescending(change => change.IsPrimary).ThenByDescending(change => change.Metric.IsHeadline)
+            .ThenByDescending(change => change.Metric.Unit is "s").ThenByDescending(change => change.InMargins)
             .DistinctBy(change => change.Metric)];
-        return losses.Length == 0 ? "" : $"; {losses[0].Verdict}: "
-            + string.Join(", ", losses.Take(MaxLeading).Select(change =>
-                $"{change.Metric.DisplayName} "
-                    + $"({PageNews.Change(change.Metric, change.Compared.Before, change.Compared.Now)})"))
-            + (losses.Length > MaxLeading ? Invariant($" and {losses.Length - MaxLeading} more") : "");
+        if (losses.Length == 0) return "";
+        IEnumerable<string> named = losses.Take(MaxLeading).Select(loss =>
+            $"{loss.Metric.DisplayName} ({PageNews.Change(loss.Metric, loss.Compared.Before, loss.Compared.Now)})");
+        return $"; {losses[0].Verdict}: {string.Join(", ", named)}{AndMore(losses.Length, MaxLeading)}";
     }
 
+    private static string AndMore(int total, int shown) => total > shown ? Invariant($" and {total - shown} more") : "";
+
     /// <summary>A line per set and kind of change; sets with a safety change first.</summary>
-    public static IEnumerable<string> Changes(Check check) => check.SafetyChanges.Select(change => change.Run)
-        .Concat(check.ChangedRuns.Select(run => run.Key)).Select(run => run with { Seed = 0 }).Distinct()
-        .SelectMany(set =>
-            DescribeSet(check, [.. check.Runs.Where(run => run.Key with { Seed = 0 } == set)], hasSafety: true)
-                .Select(line => $"{set.Scenario}, set {set.Set}: {line}"));
+    public static IEnumerable<string> Changes(Check check) =>
+        from set in check.SafetyChanges.Select(change => change.Run).Concat(check.ChangedRuns.Select(run => run.Key))
+            .Select(run => run.WithoutSeed()).Distinct()
+        from line in DescribeSet(check, [.. check.Runs.Where(run => run.Key.WithoutSeed() == set)], hasSafety: true)
+        select $"{set.Scenario}, set {set.Set}: {line}";
 
     /// <summary>Lists the failures that the baseline accepts, as a reminder.</summary>
     private static string DescribeAcceptedFailures(Check check) => string.Concat(
@@ -210,30 +208,26 @@ internal static class CheckText
         string[][] primary = Rows(isPrimary: true), rows = [.. primary, .. Rows(isPrimary: false)];
         // Always show all primary metrics, and some others.
         max = Math.Max(max, primary.Length + max / 2);
-        string[] more = rows.Length > max ? [Invariant($"{rows.Length - max} more not shown")] : [];
+        List<string> notes = [];
+        if (rows.Length > max) notes.Add(Invariant($"{rows.Length - max} more not shown"));
+        notes.Add("baseline, current: medians over seeds; paired change: the median of the differences per seed");
+        NoteIfAny(change => change.Metric.CountsCases, "for failure counts, all are means per run");
+        NoteIfAny(change => change.Metric.IsWindowMetric,
+            "for metrics of the divergence window, all are means, with a 95% CI");
+        NoteIfAny(change => change.IsLikelyLoss,
+            "likely worse: the change is not significantly worse, but its CI excludes 0");
+        NoteIfAny(change => change is { VerdictKind: VerdictKind.Undecided, IsLikelyLoss: false },
+            "inconclusive: the change is not significant");
+        NoteIfAny(change => change.MoreSeeds is not null,
+            "+n: a verdict needs about n more seeds, in the scenario and in its baseline");
         return new SummaryTable("",
             ["scenario", "set", "metric", "baseline", "current", ResultTables.Change, "verdict"],
-            [.. rows.Take(max)],
-            [
-                .. more,
-                "baseline, current: medians over seeds; paired change: the median of the differences per seed",
-                .. check.ChangedMetrics.Any(change => change.Metric.CountsCases)
-                    ? (string[])["for failure counts, all are means per run"]
-                    : [],
-                .. check.ChangedMetrics.Any(change => change.Metric.IsWindowMetric)
-                    ? (string[])["for metrics of the divergence window, all are means, with a 95% CI"]
-                    : [],
-                .. check.ChangedMetrics.Any(change => change.IsLikelyLoss)
-                    ? (string[])["likely worse: the change is not significantly worse, but its CI excludes 0"]
-                    : [],
-                .. check.ChangedMetrics.Any(change =>
-                        change is { VerdictKind: VerdictKind.Undecided, IsLikelyLoss: false })
-                    ? (string[])["inconclusive: the change is not significant"]
-                    : [],
-                .. check.ChangedMetrics.Any(change => change.MoreSeeds is not null)
-                    ? (string[])["+n: a verdict needs about n more seeds, in the scenario and in its baseline"]
-                    : [],
-            ]);
+            [.. rows.Take(max)], notes);
+
+        void NoteIfAny(Func<ChangedMetric, bool> applies, string note)
+        {
+            if (check.ChangedMetrics.Any(applies)) notes.Add(note);
+        }
 
         // Sets with identical changes share a row.
         string[][] Rows(bool isPrimary) => [.. check.ChangedMetrics.Where(change => change.IsPrimary == isPrimary)
@@ -296,13 +290,11 @@ internal static class CheckText
                 + (withOtherMetrics.Any(run => run.Before!.IsDigestOld)
                     ? "(the baseline's digests are too old to compare traces): "
                     : "with identical traces: ")
-                + string.Join(", ", metrics.Take(Shown))
-                + (metrics.Length > Shown ? Invariant($" and {metrics.Length - Shown} more") : "");
+                + string.Join(", ", metrics.Take(Shown)) + AndMore(metrics.Length, Shown);
         }
 
         if (changed.FirstOrDefault(run => run.HasOtherInputs) is { } edited)
-            yield return PlanChange(edited.Before!.Plan,
-                StoredPlanText.Comparable(edited.Now!, edited.Before));
+            yield return PlanChange(edited.Before!.Plan, StoredPlanText.Comparable(edited.Now!, edited.Before));
         foreach (HostChange rules in changed.Select(run => run.HostChange).OfType<HostChange>().Distinct())
             yield return rules.Text;
         if (changed.Any(run => run.IsCauseUnknown))
@@ -310,17 +302,18 @@ internal static class CheckText
                 + "the study was also edited is unknown";
         if (withOtherTrace.Any(run => OldPlanning.HadOtherDefaults(run.Before!.Release)))
             yield return "some defaults have changed since the baseline's release; the changelog lists them";
+        string novelty = changed.All(run => run.Before is null) ? "" : ", not in the baseline";
         foreach ((string code, int count) in CountCodes(changed.SelectMany(run => run.NewFailures)))
-            yield return DescribeFailure(code,
-                count) + (changed.All(run => run.Before is null) ? "" : ", not in the baseline");
+            yield return DescribeFailure(code, count) + novelty;
         foreach ((string code, int count) in CountCodes(changed.SelectMany(run => run.ResolvedFailures)))
             yield return Invariant($"resolved in {Runs(count)}: {RunFailureCode.Text(code)}");
         // Without a baseline every run is new, so do not repeat that for each set.
-        if (check.Baseline.Runs.Count > 0 && changed.Count(run => run.Before is null) is > 0 and { } added)
-            yield return Invariant($"{RunsAre(added)} new");
-        if (changed.Where(run => run.Now is null).ToArray() is [var dropped, ..] removed)
+        int added = changed.Count(run => run.Before is null);
+        if (check.Baseline.Runs.Count > 0 && added > 0) yield return $"{RunsAre(added)} new";
+        ComparedRun[] removed = [.. changed.Where(run => run.Now is null)];
+        if (removed.Length > 0)
             yield return $"{RunsAre(removed.Length)} no longer "
-                + (dropped.LostTag is { } tag ? $"checked: the scenario lost the tag '{tag}'" : "in the file");
+                + (removed[0].LostTag is { } tag ? $"checked: the scenario lost the tag '{tag}'" : "in the file");
     }
 
     /// <summary>Describes an edit of the scenario file by comparing the stored plans.</summary>

@@ -12,21 +12,7 @@ internal static class CheckXml
     public static void Write(Stream stream, Check check)
     {
         string file = Path.GetFileName(check.File);
-        XElement[] suites =
-        [
-            .. check.WhyIncomplete is { } why ? [Suite(file, [Case(file, "all runs", "error",
-                [Incomplete.Text(why), .. check.Failed.Select(note => note.Line)])])] : (XElement[])[],
-            .. CheckedSet.List(check).GroupBy(set => set.Scenario).Select(scenario =>
-                Suite(scenario.Key, [.. scenario.Select(set => SetCase(check, set))])),
-            .. check.NewSeedFailures.Select(note => (note.Run.Scenario, Test: Case(note.Run.Scenario,
-                    FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}"), "failure", [note.Line])))
-                .Concat(check.NewRuns.Select(run => run.Key).Concat(check.Unfinished)
-                    .Select(run => (run.Scenario, run.Set))
-                    .Union(HaltSummary.Pooled(check).Select(halts => (halts.Scenario, halts.Set)))
-                    .Select(run => (run.Scenario, Test: NewSeedCase(check, run.Scenario, run.Set))))
-                .GroupBy(entry => entry.Scenario, entry => entry.Test)
-                .Select(scenario => Suite($"{scenario.Key}, new seeds", [.. scenario])),
-        ];
+        XElement[] suites = [.. IncompleteSuite(check, file), .. FileSeedSuites(check), .. NewSeedSuites(check)];
         using var xml = XmlWriter.Create(stream, new XmlWriterSettings
         {
             Indent = true,
@@ -36,11 +22,38 @@ internal static class CheckXml
         new XElement("testsuites", new XAttribute("name", Clean(file)), Counts(suites), suites).Save(xml);
     }
 
+    /// <summary>A suite with one error if the check is incomplete; otherwise none.</summary>
+    private static XElement[] IncompleteSuite(Check check, string file)
+    {
+        if (check.WhyIncomplete is not { } why) return [];
+        string[] lines = [Incomplete.Text(why), .. check.Failed.Select(note => note.Line)];
+        return [Suite(file, [Case(file, "all runs", "error", lines)])];
+    }
+
+    private static IEnumerable<XElement> FileSeedSuites(Check check) =>
+        CheckedSet.List(check).GroupBy(set => set.Scenario)
+            .Select(scenario => Suite(scenario.Key, [.. scenario.Select(set => SetCase(check, set))]));
+
+    /// <summary>A suite per scenario, with a case for each new seed that failed, and a summary for each set.</summary>
+    private static IEnumerable<XElement> NewSeedSuites(Check check)
+    {
+        IEnumerable<(string Scenario, XElement Test)> failures =
+            from note in check.NewSeedFailures
+            let name = FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}")
+            select (note.Run.Scenario, Case(note.Run.Scenario, name, "failure", [note.Line]));
+        IEnumerable<(string Scenario, string Set)> sets = check.NewRuns.Select(run => run.Key).Concat(check.Unfinished)
+            .Select(run => (run.Scenario, run.Set))
+            .Union(HaltSummary.Pooled(check).Select(halts => (halts.Scenario, halts.Set)));
+        return failures.Concat(sets.Select(set => (set.Scenario, Test: NewSeedCase(check, set.Scenario, set.Set))))
+            .GroupBy(entry => entry.Scenario, entry => entry.Test)
+            .Select(scenario => Suite($"{scenario.Key}, new seeds", [.. scenario]));
+    }
+
     private static XElement Suite(string name, XElement[] cases) =>
         new("testsuite", new XAttribute("name", Clean(name)), Counts(cases), cases);
 
     /// <summary>
-    /// A JUnit test case. GitLab shows a failure's text but not its message attribute, so the text has every line.
+    /// A JUnit test case, which passes if there are no lines. GitLab shows a failure's text but not its message attribute, so the text has every line.
     /// </summary>
     private static XElement Case(string scenario, string name, string kind, IReadOnlyList<string> lines) => new(
         "testcase", new XAttribute("classname", Clean(scenario)), new XAttribute("name", Clean(name)),
@@ -58,9 +71,12 @@ internal static class CheckXml
         if (findings.Length > 0) test.Add(new XElement("system-out", Clean(string.Join('\n', findings))));
         return test;
 
-        bool Matches(string scenario, FindingScope scope) =>
-            (scope.Condition is null ? scenario : $"{scenario}@{scope.Condition}", scope.Set ?? set.Set)
-                == (set.Scenario, set.Set);
+        // A finding without a set applies to all sets.
+        bool Matches(string scenario, FindingScope scope)
+        {
+            string variant = scope.Condition is null ? scenario : $"{scenario}@{scope.Condition}";
+            return variant == set.Scenario && (scope.Set is null || scope.Set == set.Set);
+        }
     }
 
     /// <summary>A test case that always passes. Its output has the findings and pooled rates of a set's new seeds.

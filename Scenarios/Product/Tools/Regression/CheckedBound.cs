@@ -4,18 +4,16 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>The verdict on an expectation or limit in a check's runs with the file's seeds.</summary>
+/// <summary>A check's verdict on one bound (an entry of <c>expect</c> or <c>limits</c>) in one parameter set, from the runs with the file's seeds.</summary>
 /// <param name="Scenario">The scenario, with its condition after an <c>@</c>.</param>
 internal sealed record CheckedBound(string Scenario, BoundResult Result)
 {
     /// <summary>The verdict, the bound and its value.</summary>
     public string Text => $"{Strings.NameOf(Result.Verdict)}: {BoundText.Name(Result)}: {BoundText.Evidence(Result)}";
 
-    /// <summary>The same with its scenario and set.</summary>
     public string Line => $"{Scenario}, set {Result.Set}: {Text}";
 
-    /// <summary>Whether a run of the set or of its reference leaves an expectation unknown by violating an invariant.
-    /// No baseline can accept that.</summary>
+    /// <summary>Whether this is an expectation that cannot be judged because a run violated an invariant, in this set or in the one that it is compared with. That fails a check even after <c>--accept</c>.</summary>
     public bool HasViolation =>
         Result.Key is BoundKey.Expect && Result.Check.Runs.Any(run => run.Found.Cause is UnknownCause.Violation);
 

@@ -20,7 +20,7 @@ internal sealed record ComparedRun(
     /// </summary>
     internal bool IsCauseUnknown { get; init; }
 
-    /// <summary>The change in the code of the run's own rules; null for none.</summary>
+    /// <summary>A change in the code of the user's C# rules that the run uses; null for none.</summary>
     internal HostChange? HostChange { get; init; }
 
     /// <summary>The tag that selects the check's runs, if this run's scenario no longer has it.</summary>
@@ -70,29 +70,36 @@ internal sealed record ComparedRun(
         {
             if (!byKey.TryGetValue(now.Key, out BaselineRun? before))
             {
-                before = removed.Find(run => run.Key.Seed == now.Key.Seed && run.HasInputsOf(now))
-                    ?? removed.Find(run => run.Key.Seed == now.Key.Seed && run.Digest == now.Digest)
-                    ?? removed.Find(run => run.Key.Seed == now.Key.Seed && now.BelongsToStudy
-                        && IsSameArm(run.Key, now.Key));
+                before = FindRenamed(now, removed);
                 if (before is not null) removed.Remove(before);
             }
 
             string[] differing = before is null ? [] : FindDifferingMetrics(before, now, baselineMetrics);
             // A changed expected downtime may mean an edit even if this run's inputs are the same: that metric also
             // depends on the probabilities and runs of the scenario's conditions.
-            bool mayBeEdited = before is not null && !isSameFile
-                && (!before.HasInputsOf(now) || differing.Contains(WindowMetrics.Downtime.Name))
-                && !(before.Written is { } written && written == (now.Written ?? ""));
+            bool mayBeEdited = before is not null && !isSameFile && !HasSameYaml(before, now)
+                && (!before.HasInputsOf(now) || differing.Contains(WindowMetrics.Downtime.Name));
             bool isUnknown = mayBeEdited && before!.Written is null && now.BelongsToStudy;
-            compared.Add(new ComparedRun(before, now, differing, mayBeEdited && !isUnknown)
+            compared.Add(new ComparedRun(before, now, differing, HasOtherInputs: mayBeEdited && !isUnknown)
             {
                 IsCauseUnknown = isUnknown,
                 HostChange = HostChange.Between(before, now, mayBeEdited),
             });
         }
 
-        return [.. compared, .. removed.Select(run => new ComparedRun(run, null, [], HasOtherInputs: false))];
+        return [.. compared, .. removed.Select(run => new ComparedRun(run, Now: null, [], HasOtherInputs: false))];
     }
+
+    private static BaselineRun? FindRenamed(BaselineRun now, List<BaselineRun> removed)
+    {
+        List<BaselineRun> sameSeed = removed.FindAll(run => run.Key.Seed == now.Key.Seed);
+        return sameSeed.Find(run => run.HasInputsOf(now))
+            ?? sameSeed.Find(run => run.Digest == now.Digest)
+            ?? sameSeed.Find(run => now.BelongsToStudy && IsSameArm(run.Key, now.Key));
+    }
+
+    private static bool HasSameYaml(BaselineRun before, BaselineRun now) =>
+        before.Written is not null && before.Written == now.Written;
 
     /// <summary>
     /// Whether two sets of an upgrade study have the same strategy. Ignores the share of affected chunks at the end of
@@ -108,9 +115,15 @@ internal sealed record ComparedRun(
         .. before.Figures.Keys.Union(now.Figures.Keys.Where(baselineMetrics.Contains))
             .Where(metric => before.Figures.TryGetValue(metric, out CensoredValue was)
                 != now.Figures.TryGetValue(metric, out CensoredValue value) || was != value)
-            // Naming a period, or no longer naming it, changes no run.
+            // A period's metric exists only while the scenario names it, so its absence on one side is no change.
             .Where(metric => !RunPeriods.Has(metric)
                 || (before.Figures.ContainsKey(metric) && now.Figures.ContainsKey(metric)))
             .Where(metric => !RedefinedMetrics.Has(metric, before, now)),
     ];
+}
+
+internal static class RunKeyExtensions
+{
+    /// <summary>The key that all runs of a scenario's parameter set share.</summary>
+    public static RunKey WithoutSeed(this RunKey run) => run with { Seed = 0 };
 }

@@ -8,10 +8,11 @@ namespace FlowSim.Scenarios.Regression;
 /// five cases may still have diverged.</summary>
 internal static class CountToken
 {
-    /// <summary>Follows the rate's name in the name of its counts.</summary>
+    /// <summary>The counts of the rate <c>X</c> are stored under the name <c>X-counts</c>.</summary>
     public const string Suffix = "-counts";
 
-    private static readonly Regex Form = new(@"^([0-9]{1,6})/([0-9]{1,6})(?:\+([0-9]{1,6})\?)?$");
+    private static readonly Regex Form =
+        new(@"^(?<events>[0-9]{1,6})/(?<total>[0-9]{1,6})(?:\+(?<censored>[0-9]{1,6})\?)?$");
 
     /// <summary>The rate whose counts have this name; null for any other name.</summary>
     public static string? RateOf(string name) =>
@@ -32,10 +33,10 @@ internal static class CountToken
     {
         if (word is MetricToken.None) return null;
         Match match = Form.Match(word);
-        RateCount count = new(Number(1), Number(2), Number(3));
+        RateCount count = new(Number("events"), Number("total"), Number("censored"));
         return match.Success && count.AtWorst.Events <= count.Total ? count : throw new FormatException();
 
-        int Number(int group) =>
+        int Number(string group) =>
             match.Groups[group].Success ? int.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture) : 0;
     }
 }

@@ -6,16 +6,15 @@ using FlowSim.Scenarios.Format;
 namespace FlowSim.Scenarios.Regression;
 
 /// <summary>
-/// The divergence window and node counts that a run's metrics refer to. A baseline stores them as a plan line.
+/// The denominators of a run's divergence metrics: the period around the upgrade in which they are counted (the divergence window), and the numbers of nodes. A baseline stores them as one of the run's plan lines.
 /// </summary>
-/// <param name="Period">The divergence window, in real time.</param>
-/// <param name="Executors">The number of execution nodes.</param>
-/// <param name="Verifiers">The number of verification nodes.</param>
+/// <param name="Period">The window as text, in real (uncompressed) time.</param>
 internal sealed record CountedWindow(string Period, int Executors, int Verifiers)
 {
     public const string Mark = "counted in: ";
 
-    private static readonly Regex Form = new($"^{Mark}(.+); execution ([0-9]{{1,9}}), verification ([0-9]{{1,9}})$");
+    private static readonly Regex Form =
+        new($"^{Mark}(?<period>.+); execution (?<executors>[0-9]{{1,9}}), verification (?<verifiers>[0-9]{{1,9}})$");
 
     public string Line =>
         FormattableString.Invariant($"{Mark}{Period}; execution {Executors}, verification {Verifiers}");
@@ -23,8 +22,9 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
     /// <summary>Converts a window in simulated time to real time, and adds the scenario's node counts.</summary>
     public static CountedWindow Of(DivergenceWindow window, Scenario scenario)
     {
-        return new CountedWindow(WindowFormat.Format(new Window(Real(window.From), Real(window.Until)))
-            + (window.LastHeight is { } last ? FormattableString.Invariant($" (last height {last})") : ""),
+        string period = WindowFormat.Format(new Window(Real(window.From), Real(window.Until)));
+        if (window.LastHeight is { } last) period += FormattableString.Invariant($" (last height {last})");
+        return new CountedWindow(period,
             scenario.Nodes.Count(node => node.Role == Role.Execution),
             scenario.Nodes.Count(node => node.Role == Role.Verification));
 
@@ -32,16 +32,20 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
     }
 
     /// <summary>Parses a run's stored window; null without an upgrade, or if it is not stored.</summary>
-    public static CountedWindow? Of(BaselineRun run) =>
-        run.Plan.Select(line => Form.Match(line)).FirstOrDefault(match => match.Success) is { Groups: var parts }
-            ? new CountedWindow(parts[1].Value, int.Parse(parts[2].ValueSpan, CultureInfo.InvariantCulture),
-                int.Parse(parts[3].ValueSpan, CultureInfo.InvariantCulture))
-            : null;
+    public static CountedWindow? Of(BaselineRun run)
+    {
+        Match? match = run.Plan.Select(line => Form.Match(line)).FirstOrDefault(candidate => candidate.Success);
+        if (match is null) return null;
+        return new CountedWindow(match.Groups["period"].Value, Number("executors"), Number("verifiers"));
+
+        int Number(string group) => int.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
+    }
 
     /// <summary>Describes how a run's divergence window changed; null if unchanged or unknown.</summary>
-    public static string? Change(ComparedRun run) => run is { Before: not null, Now: not null }
-        && Of(run.Before) is { Period: var before } && Of(run.Now) is { Period: var now }
-        && before != now
-            ? $"the divergence window changed from {before} to {now}"
-            : null;
+    public static string? Change(ComparedRun run)
+    {
+        if (run.Before is null || run.Now is null) return null;
+        if (Of(run.Before)?.Period is not { } before || Of(run.Now)?.Period is not { } now) return null;
+        return before == now ? null : $"the divergence window changed from {before} to {now}";
+    }
 }

@@ -16,7 +16,7 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>The current results of a scenario file, which a check compares with the baseline.</summary>
+/// <summary>Simulates a scenario file's runs with its own seeds (<see cref="Make"/>), judges its bounds, and compares the results with a baseline (<see cref="Compared"/>).</summary>
 /// <param name="output">Receives progress.</param>
 /// <param name="error">Receives errors; must be synchronized.</param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>
@@ -26,11 +26,16 @@ internal sealed class CurrentResults(
     private readonly Dictionary<RunKey, BaselineRun> results = [];
     private readonly List<RunNote> missed = [];
     private readonly List<CheckedBound> bounds = [];
+
+    /// <summary>The verdicts that a model variant reverses: the line that a baseline stores, and that for users.</summary>
     private readonly List<(string Scenario, string Key, string Line)> reversals = [];
+
     private readonly List<string> searches = [];
     private readonly Dictionary<string, string> yamlHashes = [];
     private readonly string filesHash = HashOf(file.Files.Pack());
     private IReadOnlyList<PlannedRun> plan = [];
+
+    /// <summary><see cref="Chosen"/> plus the runs of their conditions and model variants.</summary>
     private IReadOnlyList<PlannedRun> requested = [];
     private CheckSnapshots? snapshots;
 
@@ -46,11 +51,11 @@ internal sealed class CurrentResults(
     public IReadOnlyList<PlannedRun> Chosen { get; private set; } = [];
 
     /// <summary>The current results in baseline form.</summary>
-    public Baseline AsBaseline => new([], filesHash, [.. reversals.Select(entry => entry.Key)],
-        [.. requested.Where(planned => results.ContainsKey(planned.Key)).Select(planned => results[planned.Key])],
-        [.. MetricCatalogue.WithPeriods.Select(metric => metric.Name)
-            .Where(metric => !Baseline.IsOnRequest(metric)
-                || results.Values.Any(run => run.Figures.ContainsKey(metric)))]);
+    public Baseline AsBaseline => new(Accepted: [], filesHash,
+        Turned: [.. reversals.Select(entry => entry.Key)],
+        Runs: [.. requested.Where(planned => results.ContainsKey(planned.Key)).Select(planned => results[planned.Key])],
+        Metrics: [.. MetricCatalogue.WithPeriods.Select(metric => metric.Name).Where(metric =>
+            !Baseline.IsOnRequest(metric) || results.Values.Any(run => run.Figures.ContainsKey(metric)))]);
 
     /// <summary>Notes on likely mistakes in the file, if it changed since the last acceptance.</summary>
     public IEnumerable<string> Notes => filesHash == baseline.Files ? [] :
@@ -135,11 +140,11 @@ internal sealed class CurrentResults(
                 .Select(comparedRun => comparedRun.Now is null
                     ? comparedRun with { LostTag = scope.LostTag(comparedRun.Key.Scenario) } : comparedRun),
         ];
-        // The key is whether the file and the scenario's runs are unchanged. If so, a new reversal can only come from a
-        // change in FlowSim's evaluation.
-        ILookup<bool, string> newReversals = reversals
-            .Where(entry => !accepted.Turned.Contains(entry.Key))
-            .ToLookup(entry => IsUnchanged(entry.Scenario), entry => entry.Line);
+        // If neither the file nor a scenario's runs changed, a new reversal can only come from FlowSim's evaluation.
+        var newReversals = reversals.FindAll(entry => !accepted.Turned.Contains(entry.Key));
+        string[] reevaluated =
+            [.. newReversals.Where(entry => IsUnchanged(entry.Scenario)).Select(entry => entry.Line)];
+        string[] reversed = [.. newReversals.Where(entry => !IsUnchanged(entry.Scenario)).Select(entry => entry.Line)];
         BaselineRun[] withOtherTrace =
             [.. runs.Where(comparedRun => comparedRun.HasOtherTrace).Select(comparedRun => comparedRun.Now!)];
         HashSet<string> screened =
@@ -148,9 +153,9 @@ internal sealed class CurrentResults(
             requested.Select(planned => planned.Scenario).Distinct()
                 .ToDictionary(scenario => scenario.Name, scenario => scenario.Criteria));
         ILookup<RunKey, RunNote> notes = missed.ToLookup(note => note.Run);
-        var check = new Check(run.File, date, accepted, runs, tests.Moved,
-            [.. runs.Where(comparedRun => comparedRun.NewFailures.Any())
-                .SelectMany(comparedRun => notes[comparedRun.Key]).DistinctBy(note => (note.Run.Scenario, note.Line))])
+        RunNote[] newlyMissed = [.. runs.Where(comparedRun => comparedRun.NewFailures.Any())
+            .SelectMany(comparedRun => notes[comparedRun.Key]).DistinctBy(note => (note.Run.Scenario, note.Line))];
+        return new Check(run.File, date, accepted, runs, tests.Moved, newlyMissed)
         {
             Bounds = bounds,
             Since = snapshots?.Since(withOtherTrace, date) ?? new Dictionary<RunKey, DateOnly>(),
@@ -161,12 +166,11 @@ internal sealed class CurrentResults(
             HasScreenedChanges =
                 runs.Any(comparedRun => !comparedRun.IsUnchanged && screened.Contains(comparedRun.Key.Scenario)),
             Options = CommandHint.Options(run.Selection, run.Out),
-            ReversedVerdicts = [.. newReversals[false]],
-            ReversalsByScenario = reversals.IntersectBy(newReversals[false], entry => entry.Line)
+            ReversedVerdicts = reversed,
+            ReversalsByScenario = reversals.IntersectBy(reversed, entry => entry.Line)
                 .ToLookup(entry => entry.Scenario, entry => entry.Line),
-            ReevaluatedVerdicts = [.. newReversals[true]],
+            ReevaluatedVerdicts = reevaluated,
         };
-        return check;
 
         bool IsUnchanged(string scenario) => accepted.Files == current.Files
             && runs.All(comparedRun => comparedRun.IsUnchanged || comparedRun.Key.Origin.InFile != scenario);
@@ -200,10 +204,11 @@ internal sealed class CurrentResults(
     {
         string name = planned.Scenario.NameInFile;
         if (!yamlHashes.TryGetValue(name, out string? hash))
-            yamlHashes.Add(name, hash = HashOf(file.Files.Pack() with
-            {
-                Root = Encoding.UTF8.GetBytes(BlockText.Format(LoneScenario.Read(file.Files.Root, name))),
-            }));
+        {
+            byte[] yaml = Encoding.UTF8.GetBytes(BlockText.Format(LoneScenario.Read(file.Files.Root, name)));
+            yamlHashes.Add(name, hash = HashOf(file.Files.Pack() with { Root = yaml }));
+        }
+
         return [.. PlanText.Describe(planned.Scenario.In(planned.Set), planned.Set), BaselineRun.WrittenMark + hash,
             CheckScope.Line(planned), .. HostChange.Lines(planned)];
     }
@@ -227,8 +232,7 @@ internal sealed class CurrentResults(
         return unmet.ToLookup(entry => entry.Run, entry => entry.Expectation);
     }
 
-    /// <summary>Bounds judge a variant under <c>challenge</c> only if the command selects it. Any other check leaves
-    /// its accepted misses as they are, so that both can share a baseline.</summary>
+    /// <summary>Copies the baseline's missed expectations to the unchanged runs of a model variant under <c>challenge</c>. Only a check that selects the variant judges its bounds, and both kinds of check share a baseline.</summary>
     private void KeepAcceptedMisses(Scenario challenge)
     {
         foreach (BaselineRun accepted in baseline.Runs.Where(line => line.Key.Scenario == challenge.Name))
@@ -318,14 +322,20 @@ internal sealed class CheckSnapshots(string folder)
         }
     }
 
-    private (DateOnly Date, string Path)[] ListUntil(DateOnly last) => !Directory.Exists(folder) ? [] :
-    [
-        .. Directory.EnumerateFiles(folder, $"*{Ending}").Select(path => (HasDate: DateOnly.TryParseExact(
-                Path.GetFileNameWithoutExtension(path), DateFormat, CultureInfo.InvariantCulture, DateTimeStyles.None,
-                out DateOnly date), Date: date, Path: path))
-            .Where(file => file.HasDate && file.Date <= last)
-            .Select(file => (file.Date, file.Path)).OrderBy(file => file.Date),
-    ];
+    /// <summary>The snapshot files up to a date, oldest first.</summary>
+    private (DateOnly Date, string Path)[] ListUntil(DateOnly last)
+    {
+        if (!Directory.Exists(folder)) return [];
+        List<(DateOnly Date, string Path)> files = [];
+        foreach (string path in Directory.EnumerateFiles(folder, $"*{Ending}"))
+        {
+            bool isSnapshot = DateOnly.TryParseExact(Path.GetFileNameWithoutExtension(path), DateFormat,
+                CultureInfo.InvariantCulture, DateTimeStyles.None, out DateOnly date);
+            if (isSnapshot && date <= last) files.Add((date, path));
+        }
+
+        return [.. files.OrderBy(file => file.Date)];
+    }
 
     private string PathOf(DateOnly date) =>
         Path.Combine(folder, date.ToString(DateFormat, CultureInfo.InvariantCulture) + Ending);

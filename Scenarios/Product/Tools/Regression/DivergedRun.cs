@@ -5,13 +5,12 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>Tells whether a run of a check diverged. A baseline stores that only if its scenario names the metric, but
-/// it follows from the shares of diverged nodes.</summary>
+/// <summary>Derives the metric "this run had a divergence" (1 or 0). A baseline stores it only if the scenario names it, but it follows from the stored shares of diverged execution and verification nodes.</summary>
 internal static class DivergedRun
 {
     private static readonly string Name = RateMetrics.DivergedRun.Name;
 
-    /// <summary>Adds the metric to one side of a comparison, measured in the same way on both.</summary>
+    /// <summary>Returns one side of a pair with the metric. Unless both sides store it, both infer it, so that they are comparable.</summary>
     public static BaselineRun AddedTo(BaselineRun run, ComparedRun pair)
     {
         bool isStored = pair.Before?.CountOf(Name) is not null && pair.Now?.CountOf(Name) is not null;
@@ -24,13 +23,14 @@ internal static class DivergedRun
     private static RateCount? CountOf(BaselineRun run, ComparedRun pair)
     {
         if (!run.Figures.TryGetValue(WindowMetrics.Diverged.Name, out CensoredValue executors)) return null;
-        if (executors.Value + ValueOf(WindowMetrics.Verifiers) > 0) return new RateCount(1, 1, 0);
+        if (executors.Value + ValueOf(WindowMetrics.Verifiers) > 0)
+            return new RateCount(Events: 1, Total: 1, Censored: 0);
 
-        // The nodes of other roles are counted only over the whole run.
+        // Nodes of other roles can diverge too, over leaders or script results. They are counted only over the whole run, so it is unknown whether one did so in the divergence window.
         bool mayBeOfOtherRole = ValueOf(Analysis.Divergence.DivergenceMetrics.DivergedNodes) > 0
             && pair.Now?.Planned?.Spec is { MayDisputeLeaders: true } or { Pipeline.Workload.ScriptsPerMillion: > 0 };
         bool isCensored = mayBeOfOtherRole || CensoredValues.IsHalted(run.As(run.Key.Set));
-        return new RateCount(0, 1, isCensored ? 1 : 0);
+        return new RateCount(Events: 0, Total: 1, Censored: isCensored ? 1 : 0);
 
         double ValueOf(MetricDefinition metric) => run.Figures.GetValueOrDefault(metric.Name).Value;
     }

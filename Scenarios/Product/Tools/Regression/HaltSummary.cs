@@ -6,7 +6,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>How many of a set's pooled runs halted.</summary>
+/// <summary>How many of a set's pooled runs halted. The pool has the runs with new seeds of all comparable checks.</summary>
 internal sealed record PooledHalts(string Scenario, string Set, int Count, int Runs)
 {
     public string Text => Invariant($"{Count} of {Words.Count(Runs, "pooled run")} halted");
@@ -41,8 +41,8 @@ internal static class HaltSummary
     private static IEnumerable<string> WithNewSeeds(Check check)
     {
         PooledHalts[] sets = [.. Pooled(check)];
-        RunKey[] all = [.. check.Runs.Where(run => run.Now is not null).Select(run => run.Key with { Seed = 0 })
-            .Distinct()];
+        RunKey[] all =
+            [.. check.Runs.Where(run => run.Now is not null).Select(run => run.Key.WithoutSeed()).Distinct()];
         bool isOneScenario = all.DistinctBy(set => set.Origin.InFile).Count() == 1;
         foreach (PooledHalts set in sets.Take(MaxSets))
         {
@@ -54,12 +54,12 @@ internal static class HaltSummary
             yield return $"pooled runs halted in {Words.Count(sets.Length - MaxSets, "more set")}";
     }
 
-    /// <summary>The count of halted runs, if any of them is new or cannot be accepted.</summary>
+    /// <summary>A clause such as "2 of 10 runs with the file's seeds halted", if any of these halts is new or misses an expectation.</summary>
     private static IEnumerable<string> WithFileSeeds(Check check)
     {
-        // The comparison with the baseline then opens with these halts itself.
-        if (check.SafetyChanges is [{ IsRise: true, Measure.Metric: var first }, ..]
-            && (first == WindowMetrics.Halted || first == SafetyMeasure.HaltedAtEnd)) yield break;
+        // If a rise in halts is the first safety change, the verdict's headline already reports it.
+        if (check.SafetyChanges is [{ IsRise: true, Measure.Metric: var metric }, ..]
+            && (metric == WindowMetrics.Halted || metric == SafetyMeasure.HaltedAtEnd)) yield break;
         ComparedRun[] runs = [.. check.Runs.Where(run => run.Now is not null)];
         ComparedRun[] halted = [.. runs.Where(run => run.Now!.EndsHalted is true || HasUnexpectedHalt(run))];
         if (halted.Any(run => HasUnexpectedHalt(run) || IsNew(run)))

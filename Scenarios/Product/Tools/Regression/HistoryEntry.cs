@@ -11,7 +11,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>The stored history of a scenario file for one date.</summary>
+/// <summary>One file of a scenario file's history: the checks of one date. A check has the results of each parameter set, with its runs with new (date-derived) seeds.</summary>
+/// <remarks>Runs with new seeds are pooled across dates if their inputs and the simulator are the same, which the stored hashes decide. The descriptions become the manual's reference page.</remarks>
 internal sealed record HistoryEntry(
     [property: Description($"`{HistoryEntry.Current}`.")] string Format,
     [property: Description("The date of the check.")] DateOnly Night,
@@ -58,14 +59,17 @@ internal sealed record HistoryEntry(
     internal IEnumerable<Checked> AllChecks() => Scenarios.Concat(Superseded ?? []);
 
     /// <summary>The metrics that the history tracks: the primary ones and those with an expectation.</summary>
-    internal static IReadOnlyList<MetricDefinition> MetricsOf(PlannedRun run) =>
-    [
-        .. run.Scenario.Criteria.Decides.Concat(run.Scenario.Map is { } map ? [map.Text.Outcome.Metric.Name] : [])
-            .Concat(run.Spec.Upgrade is null ? [] : WindowMetrics.Primary)
-            .Concat(run.Scenario.Expectations.Select(expectation => expectation.Metric))
-            .Concat(run.Spec.Upgrade is null ? run.Scenario.Criteria.Deciding.Decides : [])
-            .Distinct().Select(MetricCatalogue.Named),
-    ];
+    internal static IReadOnlyList<MetricDefinition> MetricsOf(PlannedRun run)
+    {
+        Scenario scenario = run.Scenario;
+        bool hasUpgrade = run.Spec.Upgrade is not null;
+        List<string> names = [.. scenario.Criteria.Decides];
+        if (scenario.Map is { } map) names.Add(map.Text.Outcome.Metric.Name);
+        if (hasUpgrade) names.AddRange(WindowMetrics.Primary);
+        names.AddRange(scenario.Expectations.Select(expectation => expectation.Metric));
+        if (!hasUpgrade) names.AddRange(scenario.Criteria.Deciding.Decides);
+        return [.. names.Distinct().Select(MetricCatalogue.Named)];
+    }
 
     /// <summary>The tracked metrics that have a finite value, formatted as text.</summary>
     internal static IReadOnlyDictionary<string, string> ValuesOf(
@@ -97,10 +101,14 @@ internal sealed record HistoryEntry(
     }
 
     /// <summary>The median or mean over runs, computed as in other reports; null without runs.</summary>
-    internal static CensoredValue? Centre(MetricDefinition metric, IEnumerable<CensoredValue> runs) =>
-        SetEstimate.Of(new SetSample("", [.. runs.Select(value => new Measurement(default,
-            [new MetricValue(metric.Name, value.Value, value.Censoring)], EmptyHistogram, new ViewSeries(1, [])))]),
-                metric).Estimate is { } centre ? new CensoredValue(centre.Value, centre.Censoring) : null;
+    internal static CensoredValue? Centre(MetricDefinition metric, IEnumerable<CensoredValue> runs)
+    {
+        Estimate? estimate = SetEstimate.Of(new SetSample("", [.. runs.Select(ToMeasurement)]), metric).Estimate;
+        return estimate is null ? null : new CensoredValue(estimate.Value, estimate.Censoring);
+
+        Measurement ToMeasurement(CensoredValue value) => new(Key: default,
+            [new MetricValue(metric.Name, value.Value, value.Censoring)], EmptyHistogram, new ViewSeries(1, []));
+    }
 
     /// <summary>The check of one scenario on one date.</summary>
     public sealed record Checked(
@@ -134,33 +142,35 @@ internal sealed record HistoryEntry(
         {
             Scenario scenario = planned[0].Scenario;
             PlannedRun[] sets = [.. planned.DistinctBy(run => run.Set)];
-            ILookup<RunKey, BaselineRun> fileSeedRuns = results.ToLookup(run => run.Key with { Seed = 0 });
-            ILookup<RunKey, Run> newSeedRuns =
-                check.NewRuns.ToLookup(run => run.Key with { Seed = 0 }, run => run.Stored);
+            ILookup<RunKey, BaselineRun> fileSeedRuns = results.ToLookup(run => run.Key.WithoutSeed());
+            ILookup<RunKey, Run> newSeedRuns = check.NewRuns.ToLookup(run => run.Key.WithoutSeed(), run => run.Stored);
             ILookup<RunKey, ulong> unfinishedSeeds =
-                check.Unfinished.ToLookup(run => run with { Seed = 0 }, run => run.Seed);
-            string? window = sets.SelectMany(set => fileSeedRuns[set.Key with { Seed = 0 }]).Select(CountedWindow.Of)
+                check.Unfinished.ToLookup(run => run.WithoutSeed(), run => run.Seed);
+            string? window = sets.SelectMany(set => fileSeedRuns[set.Key.WithoutSeed()]).Select(CountedWindow.Of)
                 .FirstOrDefault(countedWindow => countedWindow is not null)?.Period;
             YamlMapping written = LoneScenario.Read(file.Files.Root, scenario.NameInFile);
-            string[] planning =
-                [window ?? "", .. sets.Select(run => Plan.BySeed(scenario, run.Set, true)(1).InputHash)];
+            IEnumerable<string> hashesOfSeedOne =
+                sets.Select(run => Plan.BySeed(scenario, run.Set, checksInvariants: true)(1).InputHash);
+            string[] planning = [window ?? "", .. hashesOfSeedOne];
             return new Checked(scenario.Name, HashInputs(file, written, planning), Build.ShortOf(Build.Hash), Order: 0,
-                Replaces: null,
-            [
-                .. from set in sets
-                   let key = set.Key with { Seed = 0 }
-                   select new OfSet(
-                       key.Set, ValuesOf(set, metric => scenario.Strata is null ? Summarize(fileSeedRuns[key], metric)
-                       : null), [.. newSeedRuns[key]])
-                   {
-                       RunInputs = PoolKeys.HashInputs(set),
-                       Expectations = PoolKeys.HashExpectations(set, window),
-                   }.WithUnfinished(unfinishedSeeds[key]),
-            ])
+                Replaces: null, [.. sets.Select(ResultsOf)])
             {
                 SortedInputs = HashInputs(file, (YamlMapping)SortKeys(written), planning),
                 Release = Build.Version,
             };
+
+            OfSet ResultsOf(PlannedRun set)
+            {
+                RunKey key = set.Key.WithoutSeed();
+                // The seeds of a rare-cause study are stratified, so a plain summary of them would be biased.
+                IReadOnlyDictionary<string, string> values =
+                    ValuesOf(set, metric => scenario.Strata is null ? Summarize(fileSeedRuns[key], metric) : null);
+                return new OfSet(key.Set, values, [.. newSeedRuns[key]])
+                {
+                    RunInputs = PoolKeys.HashInputs(set),
+                    Expectations = PoolKeys.HashExpectations(set, window),
+                }.WithUnfinished(unfinishedSeeds[key]);
+            }
 
             static CensoredValue? Summarize(IEnumerable<BaselineRun> runs, MetricDefinition metric) =>
                 RateMetrics.Has(metric.Name)
@@ -261,11 +271,11 @@ internal sealed record HistoryEntry(
         }).WithUnfinished([.. Unfinished ?? [], .. earlier.Unfinished ?? []]);
 
         /// <summary>Marks the given seeds as unfinished, except those that have a result.</summary>
-        internal OfSet WithUnfinished(IEnumerable<ulong> seeds) => this with
+        internal OfSet WithUnfinished(IEnumerable<ulong> seeds)
         {
-            Unfinished = seeds.Except(NewSeeds.Select(run => run.Seed)).Order().ToArray() is [_, ..] remaining
-                ? remaining : null,
-        };
+            ulong[] withoutResult = [.. seeds.Except(NewSeeds.Select(run => run.Seed)).Order()];
+            return this with { Unfinished = withoutResult.Length > 0 ? withoutResult : null };
+        }
     }
 
     /// <summary>A run with a new seed.</summary>

@@ -59,12 +59,7 @@ internal sealed partial class HistoryFolder(string folder)
             }
             else
             {
-                string restore = "repeat the check with --new-seeds and --night "
-                    + Path.GetFileNameWithoutExtension(path);
-                notes.Add(date != checkDate ? $"{path} is damaged: its runs are left out. To restore them, {restore}"
-                    : $"{path} was damaged and was set aside as {SetAside(path)}; that night was simulated again"
-                        + (scenarios.Any(scenario => scenario.HasNewSeeds) ? ", and has the new seeds of this check"
-                            : $" without new seeds. To restore those, {restore}"));
+                notes.Add(HandleDamaged(path, isReplaced: date == checkDate, scenarios));
             }
         }
 
@@ -75,13 +70,26 @@ internal sealed partial class HistoryFolder(string folder)
             .DefaultIfEmpty().Max() + 1;
         all.TryAdd(checkDate, new HistoryEntry(HistoryEntry.Current, checkDate, []));
         foreach (HistoryEntry.Checked entry in scenarios)
-            all[checkDate] =
-                all[checkDate].With(HistoryMigration.KeepHash(entry, earlier[entry.Scenario]) with { Order = order });
+        {
+            HistoryEntry.Checked migrated = HistoryMigration.KeepHash(entry, earlier[entry.Scenario]);
+            all[checkDate] = all[checkDate].With(migrated with { Order = order });
+        }
+
         if (mayWrite)
             NewFile.Replace(
                 Path.Combine(folder, checkDate.ToString(DateFormat, CultureInfo.InvariantCulture) + ".json"),
                 stream => JsonSerializer.Serialize(stream, all[checkDate], Json.HistoryEntry));
         return [.. all.Values];
+    }
+
+    /// <summary>Returns the note on a damaged file, and sets the file aside if this check replaces it.</summary>
+    private static string HandleDamaged(string path, bool isReplaced, IReadOnlyList<HistoryEntry.Checked> scenarios)
+    {
+        string restore = $"repeat the check with --new-seeds and --night {Path.GetFileNameWithoutExtension(path)}";
+        if (!isReplaced) return $"{path} is damaged: its runs are left out. To restore them, {restore}";
+        return $"{path} was damaged and was set aside as {SetAside(path)}; that night was simulated again"
+            + (scenarios.Any(scenario => scenario.HasNewSeeds) ? ", and has the new seeds of this check"
+                : $" without new seeds. To restore those, {restore}");
     }
 
     /// <summary>Reads one date's history file.</summary>
@@ -94,11 +102,9 @@ internal sealed partial class HistoryFolder(string folder)
             using var json = JsonDocument.Parse(
                 InputFile.Read(path, path, problem => new ScenarioException(problem), InputFile.MaxData).Text);
             if (json.RootElement.GetProperty("format").GetString() is { } format and not HistoryEntry.Current)
-                return (null, format.StartsWith(HistoryEntry.Family, StringComparison.Ordinal)
-                    && uint.TryParse(format.AsSpan(HistoryEntry.Family.Length), NumberStyles.None,
-                        CultureInfo.InvariantCulture, out uint version) && version > 1 ? format : null);
+                return (Entry: null, Newer: IsNewerFormat(format) ? format : null);
             HistoryEntry entry = json.Deserialize(Json.HistoryEntry)!;
-            return (entry.Night == date && IsValid(entry) ? entry : null, null);
+            return (Entry: entry.Night == date && IsValid(entry) ? entry : null, Newer: null);
         }
         catch (Exception error) when (error is ScenarioException or JsonException or InvalidOperationException
             or KeyNotFoundException or FormatException)
@@ -106,6 +112,12 @@ internal sealed partial class HistoryFolder(string folder)
             return (null, null);
         }
     }
+
+    private static bool IsNewerFormat(string format) =>
+        format.StartsWith(HistoryEntry.Family, StringComparison.Ordinal)
+        && uint.TryParse(format.AsSpan(HistoryEntry.Family.Length), NumberStyles.None, CultureInfo.InvariantCulture,
+            out uint version)
+        && version > 1;
 
     /// <summary>
     /// Whether an entry is well formed. It may have only the seeds derived from its date, each once per set, so that
@@ -119,18 +131,26 @@ internal sealed partial class HistoryFolder(string folder)
                 IsValidCheck);
 
         bool IsValidCheck(HistoryEntry.Checked scenario) => scenario.Order is > 0 and < long.MaxValue - 1
-            && AreValidAndDistinct(scenario.Sets, set => set.Set, set => AreNumbers(set.Values)
-                && AreValidAndDistinct(set.NewSeeds, run => run.Seed, run =>
-                    AreNumbers(run.Values) && RunEvent.All.Count(run.Has) == run.Events.Count)
-                && AreValidAndDistinct([.. set.NewSeeds.Select(run => run.Seed), .. set.Unfinished ?? []], seed => seed,
-                    (ulong seed) => NewSeeds.IsDerivedFrom(entry.Night, seed)));
+            && AreValidAndDistinct(scenario.Sets, set => set.Set, IsValidSet);
+
+        bool IsValidSet(HistoryEntry.OfSet set) => AreNumbers(set.Values)
+            && AreValidAndDistinct(set.NewSeeds, run => run.Seed, IsValidRun)
+            && AreValidAndDistinct([.. set.NewSeeds.Select(run => run.Seed), .. set.Unfinished ?? []], seed => seed,
+                (ulong seed) => NewSeeds.IsDerivedFrom(entry.Night, seed));
+
+        // The counts agree only if all events are known and distinct.
+        static bool IsValidRun(HistoryEntry.Run run) =>
+            AreNumbers(run.Values) && RunEvent.All.Count(run.Has) == run.Events.Count;
 
         static bool AreValidAndDistinct<T, TKey>(IReadOnlyList<T> all, Func<T, TKey> key, Func<T, bool> isValid) =>
             all.All(item => item is not null && isValid(item)) && all.DistinctBy(key).Count() == all.Count;
 
-        static bool AreNumbers(IReadOnlyDictionary<string, string> values) => values.All(value =>
-            value.Value is { } word && (CountToken.RateOf(value.Key) is not null ? CountToken.Parse(word) is not null
-                : MetricToken.Parse(word) is { } number && double.IsFinite(number.Value)));
+        static bool AreNumbers(IReadOnlyDictionary<string, string> values) =>
+            values.All(pair => pair.Value is not null && IsNumber(pair.Key, pair.Value));
+
+        static bool IsNumber(string name, string word) => CountToken.RateOf(name) is not null
+            ? CountToken.Parse(word) is not null
+            : MetricToken.Parse(word) is { } number && double.IsFinite(number.Value);
     }
 
     /// <summary>Renames a damaged file and returns its new name.</summary>

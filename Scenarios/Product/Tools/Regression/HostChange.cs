@@ -2,18 +2,18 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>A change in the code of a host program's rules since a run was accepted.</summary>
-/// <param name="Rules">The run's rules. Their hashes cover the whole program, so all of them change together.</param>
-/// <param name="IsCertain">Whether FlowSim's build is the same. An update of FlowSim also changes the hashes.</param>
+/// <summary>A change, since a run was accepted, in the host: the user's C# program that embeds FlowSim and registers its own consensus rules or upgrade procedures.</summary>
+/// <param name="Rules">The names of the run's rules, as text. Their hashes cover the whole program, so all of them change together.</param>
+/// <param name="IsCertain">False if FlowSim's build changed too, which by itself changes the hashes.</param>
 internal sealed record HostChange(string Rules, bool IsCertain)
 {
-    /// <summary>Begins the plan line with FlowSim's build and the rules' hashes.</summary>
+    /// <summary>A baseline stores a run's rules as the line "own rules: BUILD name=hash name=hash".</summary>
     public const string Mark = "own rules: ";
 
     public string Text =>
         $"the program with {Rules} changed" + (IsCertain ? "" : ", or was built with another FlowSim");
 
-    /// <summary>The plan line of a run, if it has such rules.</summary>
+    /// <summary>That line for a run; none if it uses no rule of the host.</summary>
     public static string[] Lines(PlannedRun run) => OwnRules.Select(run) is [_, ..] rules
         ? [$"{Mark}{Build.Id} {string.Join(' ', rules.Select(rule => $"{rule.Name}={Build.ShortOf(rule.Code)}"))}"]
         : [];
@@ -24,13 +24,12 @@ internal sealed record HostChange(string Rules, bool IsCertain)
     {
         if (before is null || now.Planned is not { } run || WordsOf(now) is not [var build, .. var rules]) return null;
         HostChange change = new(OwnRules.Text(OwnRules.Select(run)), IsCertain: false);
-        // Without the line, only the inputs can show a change.
+        // If the baseline lacks the line, blame the host only for changed inputs that no edit explains.
         if (WordsOf(before) is not [var older, .. var accepted])
             return mayBeEdited || before.HasInputsOf(now) ? null : change;
-        return rules.Except(accepted)
-            .IntersectBy(accepted.Select(NameOf), NameOf).Any()
-            ? change with { IsCertain = build == older }
-            : null;
+        // A rule's code changed if the baseline has its name with another hash.
+        bool hasOtherCode = rules.Except(accepted).IntersectBy(accepted.Select(NameOf), NameOf).Any();
+        return hasOtherCode ? change with { IsCertain = build == older } : null;
 
         static string NameOf(string rule) => rule.Split('=')[0];
     }

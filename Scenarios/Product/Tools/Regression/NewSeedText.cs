@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>Describes a check's new seeds and pooled rates, for all output formats.</summary>
+/// <summary>Describes a check's runs with new (date-derived) seeds, and the rates of adverse events in their pool, which also has the new seeds of earlier checks.</summary>
 internal static class NewSeedText
 {
     /// <summary>Counts runs by adverse event, as in <c>1 halted, 3 missed an expectation</c>; empty for none.</summary>
@@ -15,12 +15,15 @@ internal static class NewSeedText
         select Invariant($"{count} {kind.Verb}"));
 
     /// <summary>The verdict's clause on new seeds; empty without any.</summary>
-    public static string Clause(Check check) => check.NewRuns.Count == 0
-        ? check.Unfinished.Count == 0 ? "" : "; no run with a new seed finished"
-        : $"; of {Words.Count(check.NewRuns.Count, "run")} with new seeds, "
-            + (Events([.. check.NewRuns.Select(run => run.Stored)]) is { Length: > 0 } events ? events
-                : "none halted, diverged or missed an expectation")
-            + (check.Unfinished.Count == 0 ? "" : Invariant($"; {check.Unfinished.Count} more did not finish"));
+    public static string Clause(Check check)
+    {
+        int unfinished = check.Unfinished.Count;
+        if (check.NewRuns.Count == 0) return unfinished == 0 ? "" : "; no run with a new seed finished";
+        string events = Events([.. check.NewRuns.Select(run => run.Stored)]);
+        if (events.Length == 0) events = "none halted, diverged or missed an expectation";
+        return $"; of {Words.Count(check.NewRuns.Count, "run")} with new seeds, {events}"
+            + (unfinished == 0 ? "" : Invariant($"; {unfinished} more did not finish"));
+    }
 
     /// <summary>The heading, as in <c>New seeds 20261227001..20261227010</c>; null without new seeds.</summary>
     public static string? Heading(Check check) =>
@@ -33,10 +36,7 @@ internal static class NewSeedText
 
     /// <summary>The runs in which something went wrong, the gravest first.</summary>
     public static IReadOnlyList<NewRun> Findings(IEnumerable<NewRun> runs) =>
-    [
-        .. runs.Where(run => run.Finding is not null)
-            .OrderBy(run => RunEvent.All.TakeWhile(kind => !run.Stored.Has(kind)).Count()),
-    ];
+        [.. runs.Where(run => run.Finding is not null).OrderBy(RankOfGravestEvent)];
 
     /// <summary>The scenarios that had new seeds in any check.</summary>
     public static IEnumerable<ScenarioHistory> Pools(Check check) => check.History.Where(history => history.HasPool);
@@ -88,4 +88,6 @@ internal static class NewSeedText
             .SelectMany(pool => pool.Rates.Where(rate => rate.Set == set)
                 .Select(pool.Line).Prepend(pool.Heading).Concat(pool.Notes)),
     ];
+
+    private static int RankOfGravestEvent(NewRun run) => RunEvent.All.TakeWhile(kind => !run.Stored.Has(kind)).Count();
 }

@@ -48,6 +48,7 @@ internal sealed class NewSeeds(
     /// <summary>Runs that lost their worker or had an internal error.</summary>
     public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
 
+    /// <summary>The date's first seeds: 20261227001, 20261227002 and so on for 27 December 2026.</summary>
     public static IReadOnlyList<ulong> Derive(DateOnly date, int count) =>
         [.. Enumerable.Range(1, count).Select(number => DateAsNumber(date) * PerCheck + (ulong)number)];
 
@@ -83,10 +84,8 @@ internal sealed class NewSeeds(
                 if (completed.TryGetValue(planned.Key, out RunRecord? record))
                 {
                     bool drifts = record.Measurement.SetDrifts is true;
-                    runs.Add(NewRun.Of(planned, record, batch.TimelineLine(planned), drifts) with
-                    {
-                        Hint = CommandHint.OnRun("explain", run, planned.Key),
-                    });
+                    NewRun newRun = NewRun.Of(planned, record, batch.TimelineLine(planned), drifts);
+                    runs.Add(newRun with { Hint = CommandHint.OnRun("explain", run, planned.Key) });
                     if ((DescribeNewHarm(planned, record) ?? DescribeNewDivergence(planned, record)) is { } text)
                         Add(planned, text);
                 }
@@ -128,7 +127,7 @@ internal sealed class NewSeeds(
     {
         if (RunFailureCode.OfChain(planned, record).ToArray() is [_, ..] words)
             return words.Where(code => !IsKnown(planned, code)).Select(RunFailureCode.Text).FirstOrDefault();
-        IReadOnlyList<SharedSymptom> symptoms = Symptoms.Shared(Symptoms.InSet(record.Measurement), 1);
+        IReadOnlyList<SharedSymptom> symptoms = Symptoms.Shared(Symptoms.InSet(record.Measurement), ofRuns: 1);
         // A symptom is new if any of the file's seeds has none, even if that seed misses the same expectation.
         bool isNew = symptoms.Count > 0 && FileSeedRunsOf(planned).Any(fileRun => fileRun.Unexpected.Count == 0);
         foreach ((Expectation expectation, RunCheck check) in RunFailureCode.Unmet(planned, record))
@@ -166,7 +165,7 @@ internal sealed class NewSeeds(
     private bool IsKnown(PlannedRun planned, string code) => FileSeedRunsOf(planned).All(fileRun => fileRun.Is(code));
 
     private IEnumerable<BaselineRun> FileSeedRunsOf(PlannedRun planned) =>
-        current.Runs.Where(fileRun => (fileRun.Key with { Seed = 0 }) == (planned.Key with { Seed = 0 }));
+        current.Runs.Where(fileRun => fileRun.Key.WithoutSeed() == planned.Key.WithoutSeed());
 }
 
 /// <summary>An adverse event in a run with a new seed, whether or not it fails the check.</summary>
@@ -209,22 +208,27 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
 
     /// <summary>Summarizes a finished run.</summary>
     /// <param name="record">The run's record, with window metrics if it has an upgrade.</param>
-    /// <param name="replay">The command that replays the run.</param>
-    /// <param name="driftCounts">False if the set's other runs make up any drift of this one.</param>
-    public static NewRun Of(PlannedRun run, RunRecord record, string replay, bool driftCounts = true) => Of(run,
-        [.. EventsOf(run, record).Where(entry => entry.Event != RunEvent.OffSchedule || driftCounts
-            || record.Measurement.Health is { HasWrongClocks: true })],
-        HistoryEntry.ValuesOf(run, record.Measurement), replay);
+    /// <param name="driftCounts">Whether the set as a whole drifts from the epoch schedule. If not, this run's drift is an adverse event only if it has wrong clocks.</param>
+    public static NewRun Of(PlannedRun run, RunRecord record, string replay, bool driftCounts = true)
+    {
+        bool keepsOffSchedule = driftCounts || record.Measurement.Health is { HasWrongClocks: true };
+        (RunEvent Event, string Text)[] events =
+            [.. EventsOf(run, record).Where(entry => keepsOffSchedule || entry.Event != RunEvent.OffSchedule)];
+        return Of(run, events, HistoryEntry.ValuesOf(run, record.Measurement), replay);
+    }
 
     public static NewRun OfViolation(PlannedRun run, string replay) => Of(run,
         [(RunEvent.Violation, RunFailureCode.Text(RunFailureCode.Broken))],
         HistoryEntry.ValuesOf(run, _ => null), replay);
 
     private static NewRun Of(PlannedRun run, (RunEvent Event, string Text)[] events,
-        IReadOnlyDictionary<string, string> values, string replay) => new(run.Key,
-        new HistoryEntry.Run(run.Spec.Seed,
-            [.. events.Select(entry => entry.Event.Name).Distinct()], values),
-        events.Length == 0 ? null : $"{run.Name}: {string.Join("; ", events.Select(entry => entry.Text))}", replay);
+        IReadOnlyDictionary<string, string> values, string replay)
+    {
+        HistoryEntry.Run stored = new(run.Spec.Seed, [.. events.Select(entry => entry.Event.Name).Distinct()], values);
+        string? finding =
+            events.Length == 0 ? null : $"{run.Name}: {string.Join("; ", events.Select(entry => entry.Text))}";
+        return new NewRun(run.Key, stored, finding, replay);
+    }
 
     private static string TextOf(RunStall halt) => halt switch
     {
@@ -251,8 +255,9 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
         if (Harm.IncorrectSeal.IsIn(measured))
             yield return (RunEvent.IncorrectSeal, RunFailureCode.Text(RunFailureCode.IncorrectSeal));
         if (Harm.CalledOff.IsIn(measured)) yield return (RunEvent.CalledOff, "the upgrade was called off");
-        if ((measured[DivergenceMetrics.DivergedNodes.Name] ?? measured[PipelineMetrics.DivergedExecutors.Name])
-            is > 0 and var nodes) yield return (RunEvent.Divergence, $"{Words.Count((int)nodes, "node")} diverged");
+        double? diverged =
+            measured[DivergenceMetrics.DivergedNodes.Name] ?? measured[PipelineMetrics.DivergedExecutors.Name];
+        if (diverged > 0) yield return (RunEvent.Divergence, $"{Words.Count((int)diverged, "node")} diverged");
         foreach ((Expectation missed, RunCheck check) in RunFailureCode.Unmet(run, record))
             yield return (RunEvent.Miss, $"{missed.Metric} {Expected.Miss(missed, check)}");
         if (CutShort.IsCutShort(run, record)) yield return (RunEvent.EarlyEnd, RunFailureCode.Text("cut-short"));

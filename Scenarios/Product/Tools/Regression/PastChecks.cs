@@ -3,14 +3,13 @@ namespace FlowSim.Scenarios.Regression;
 /// <summary>One check of a scenario in the history.</summary>
 internal sealed record PastCheck(DateOnly Date, HistoryEntry.Checked Stored);
 
-/// <summary>One set in such a check.</summary>
+/// <summary>One parameter set's results in a past check.</summary>
 internal sealed record PastSet(PastCheck Check, HistoryEntry.OfSet Stored);
 
-/// <summary>Finds the checks of a history that share a set's inputs, whatever their names and dates.</summary>
+/// <summary>Indexes a history of checks, to find a parameter set's pool: the runs with new seeds of all checks in which a set had the same inputs and simulator, whatever its name.</summary>
 internal sealed class PastChecks
 {
-    /// <summary>The checks by scenario. Like the sets, they are in the order in which they ran, which differs from
-    /// that of their dates if an old date was checked again.</summary>
+    /// <summary>Both lookups are in the order in which the checks ran. That differs from the order of their dates if an old date was checked again.</summary>
     private readonly ILookup<string, PastCheck> byName;
 
     private readonly ILookup<string?, PastSet> byInputs;
@@ -41,16 +40,15 @@ internal sealed class PastChecks
     /// <summary>The new seeds of all checks with a set's inputs and simulator.</summary>
     public SetPool PoolFor(PastSet now) => Pool(now, _ => true);
 
-    /// <summary>The part of a set's pool that its expectations judged.</summary>
+    /// <summary>The part of a set's pool from checks that also had the set's current expectations.</summary>
     public SetPool PoolUnderSameExpectations(PastSet now) =>
         Pool(now, set => set.Expectations == now.Stored.Expectations);
 
-    /// <summary>The pooled runs of a set's date, which several checks of that date may have added.</summary>
-    public IReadOnlyList<HistoryEntry.Run> RunsOnItsDate(PastSet set) =>
-        new SetPool([.. FindWithSameInputs(set).Where(pastSet => pastSet.Check.Date == set.Check.Date)], null).Runs;
+    /// <summary>The set's pooled runs from its own date only, which several checks of that date may have added.</summary>
+    public IReadOnlyList<HistoryEntry.Run> RunsOnItsDate(PastSet set) => new SetPool(
+        [.. FindWithSameInputs(set).Where(pastSet => pastSet.Check.Date == set.Check.Date)], change: null).Runs;
 
-    /// <summary>For each date, a scenario's last check and the current sets in it. A renamed scenario or set is
-    /// recognized by its inputs.</summary>
+    /// <summary>For each date, a scenario's last check, with the counterpart of each current set in it, or null. A renamed scenario or set is recognized by its inputs.</summary>
     /// <param name="current">The sets of the scenario's current check.</param>
     public IEnumerable<(PastCheck Check, PastSet?[] Sets)> CourseFor(PastSet[] current)
     {
@@ -58,6 +56,7 @@ internal sealed class PastChecks
         IEnumerable<PastCheck> related =
             current.SelectMany(set => byInputs[set.Stored.RunInputs], (_, set) => set.Check);
         return Named(name).Concat(related).GroupBy(check => check.Date).OrderBy(date => date.Key)
+            // A check under the current name is preferred, and then the latest.
             .Select(date => date.MaxBy(check => (check.Stored.Scenario == name, check.Stored.Order))!)
             .Select(check => (check, Array.ConvertAll(current, set => FindCounterpart(check, set.Stored))));
 
@@ -77,10 +76,11 @@ internal sealed class PastChecks
     {
         PastSet[] members = [.. FindWithSameInputs(now).Where(set => isIncluded(set.Stored))];
         HistoryEntry.Checked start = members.FirstOrDefault(set => set.Stored.HasNewSeeds, now).Check.Stored;
+        // To say why the pool starts there, find the last earlier check with other inputs or another simulator.
         HistoryEntry.Checked? excluded = Named(now.Check.Stored.Scenario).Concat(Named(start.Scenario))
             .Select(check => check.Stored)
             .Where(check => check.Order < start.Order && ChangeSince(check) is not null).MaxBy(check => check.Order);
-        // If a replaced check is not stored, its successor still says what had changed.
+        // Without one, the first member may have replaced a check that is no longer stored, and says what changed.
         return new SetPool(members, excluded is null ? members[0].Check.Stored.Replaces : ChangeSince(excluded));
 
         string? ChangeSince(HistoryEntry.Checked check) => NameChange(
@@ -89,7 +89,7 @@ internal sealed class PastChecks
     }
 }
 
-/// <summary>The runs with new seeds that some checks made of the same inputs.</summary>
+/// <summary>The runs with new seeds from all checks of a set that had the same inputs and simulator.</summary>
 /// <param name="members">The pooled sets, in the order in which they ran.</param>
 internal sealed class SetPool(PastSet[] members, string? change)
 {

@@ -7,15 +7,14 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>The hashes that decide which nights of a set are pooled.</summary>
+/// <summary>The hashes that decide which nightly checks of a parameter set are comparable, so that their runs with new seeds are pooled into one failure rate.</summary>
 internal static class PoolKeys
 {
-    /// <summary>Hashes a set's inputs for every seed, and what else decides the adverse events of its runs.</summary>
-    /// <param name="set">Any run of the set.</param>
+    /// <summary>Hashes a set's inputs for every seed, and the other settings that decide whether a run has an adverse event.</summary>
     public static string HashInputs(PlannedRun set)
     {
         Scenario scenario = set.Scenario;
-        // Compression can give two studies the same runs, whose stalls still differ in real time.
+        // Two studies with different time compression can have the same runs, whose stalls then differ in real time.
         RealClock? clock = scenario.Clocks?.GetValueOrDefault(set.Set.Name);
         return Hash(
         [
@@ -33,11 +32,11 @@ internal static class PoolKeys
             .Select(expectation => RunFailureCode.CodeOf(expectation)
                 + (expectation.Limit.Metric.IsWindowMetric ? $" in {window}" : ""))
             .Distinct().Order(StringComparer.Ordinal),
-        // Stored hashes include the first word.
+        // "False" has no meaning, but the hashes in stored histories include it.
         $"False {set.Scenario.MayHalt}",
     ]);
 
-    /// <summary>The expectations that judge a set's runs with new seeds. Those with <c>than</c> do not.</summary>
+    /// <summary>The expectations that judge a single run of the set. Those with <c>than</c> compare two sets, and so are left out.</summary>
     public static IEnumerable<Expectation> ExpectationsFor(PlannedRun set) => set.Scenario.Expectations
         .Where(expectation => expectation.Than is null
             && expectation.AsSetLimit.Judges(set.Set.Name, set.Scenario.Condition));

@@ -20,11 +20,13 @@ internal static class ReversalKey
         return $"{scenario}: {answer.Question.Text}: {answer.Assumed.VerdictName} {string.Join("; it ", turns)}";
     }
 
+    /// <summary>A variant's result while it has no verdict: the typical difference, and the mean if that has the opposite sign.</summary>
     private static string SoFar(VariedAnswer answer, VariantAnswer variant)
     {
         if (variant is not { Figure: { } figure, Mean: { } mean }) return variant.VerdictName;
         string unit = answer.Question.Metric.Unit;
-        return figure.Value * mean.Value < 0
+        bool haveOppositeSigns = figure.Value * mean.Value < 0;
+        return haveOppositeSigns
             ? $"typically {answer.Format(figure)} {unit} so far, in the mean "
                 + $"{answer.Format(figure with { Value = mean.Value })} {unit}"
             : $"{answer.Format(figure)} {unit} so far";

@@ -32,7 +32,7 @@ internal static class RunFailureCode
         foreach (string code in unmet.Select(CodeOf).Distinct()) yield return code;
     }
 
-    /// <summary>The expectations that a run fails by itself, which excludes those with <c>than</c>.</summary>
+    /// <summary>The expectations that a run fails by itself. Those with <c>than</c> compare two sets, and are left out.</summary>
     internal static IEnumerable<(Expectation Expectation, RunCheck Check)> Unmet(PlannedRun run, RunRecord record) =>
         from expectation in run.Scenario.Expectations
         let check = Expected.Check(run.Scenario, expectation, record.Measurement)
@@ -79,7 +79,7 @@ internal static class RunFailureCode
         _ => throw new FormatException($"'{failure}' says nothing of a run"),
     };
 
-    /// <summary>An expectation's code. It includes the bounds, so editing them yields a new code.</summary>
+    /// <summary>An expectation's code, such as "missed:symptoms≤0". It includes the bounds, so editing them yields a new code.</summary>
     internal static string CodeOf(Expectation expectation)
     {
         // A baseline separates its columns by spaces, which a set's name may have.
@@ -87,8 +87,12 @@ internal static class RunFailureCode
         return Missed + expectation.Metric + FormatBound("≥", expectation.Min) + FormatBound("≤", expectation.Max)
             + than;
 
-        string FormatBound(string sign, double? bound) => bound is null ? ""
-            : expectation.AsSetLimit.IsRelative ? FormattableString.Invariant($"{sign}{100 * bound:0.####}%")
-            : FormattableString.Invariant($"{sign}{bound:R}");
+        string FormatBound(string sign, double? bound)
+        {
+            if (bound is null) return "";
+            return expectation.AsSetLimit.IsRelative
+                ? FormattableString.Invariant($"{sign}{100 * bound:0.####}%")
+                : FormattableString.Invariant($"{sign}{bound:R}");
+        }
     }
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Regression;
 /// <summary>A count of halts, incorrect seals or diverged nodes that a baseline can hold.</summary>
 /// <param name="Noun">What is counted.</param>
 /// <param name="Denominator">The denominator in one run if the metric is a fraction; null if it is a count.</param>
-internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<BaselineRun, int?>? Denominator)
+internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<BaselineRun, int?>? Denominator = null)
 {
     /// <summary>
     /// A metric that is 1 if a halt lasted to the end of a run. Baselines without window metrics have it too.
@@ -24,29 +24,31 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
     /// </summary>
     public static readonly IReadOnlyList<(SafetyMeasure[] InWindow, SafetyMeasure[] InRun)> Concerns =
     [
-        ([new(WindowMetrics.Halted, "halted runs", _ => 1)],
-            [new(HaltedAtEnd, "runs that ended halted or stalled", _ => 1)]),
-        ([new(WindowMetrics.IncorrectSeal, "runs with an incorrect seal", _ => 1)],
+        (InWindow: [new(WindowMetrics.Halted, "halted runs", OnePerRun)],
+            InRun: [new(HaltedAtEnd, "runs that ended halted or stalled", OnePerRun)]),
+        (InWindow: [new(WindowMetrics.IncorrectSeal, "runs with an incorrect seal", OnePerRun)],
+            InRun:
             [
-                new(MetricCatalogue.Named(ConsistentButWrong.Kind.Name), "undetected incorrect seals", null),
-                new(IncorrectSeals.Count, "incorrect seals", null),
+                new(MetricCatalogue.Named(ConsistentButWrong.Kind.Name), "undetected incorrect seals"),
+                new(IncorrectSeals.Count, "incorrect seals"),
             ]),
-        (
+        (InWindow:
             [
-                new(RateMetrics.DivergedRun, "runs with a divergence", _ => 1),
+                new(RateMetrics.DivergedRun, "runs with a divergence", OnePerRun),
                 new(WindowMetrics.Diverged, "diverged execution nodes", run => CountedWindow.Of(run)?.Executors),
                 new(WindowMetrics.Verifiers, "diverged verification nodes", run => CountedWindow.Of(run)?.Verifiers),
             ],
+            InRun:
             [
-                new(DivergenceMetrics.DivergedNodes, "diverged nodes of any role in whole runs", null),
-                new(PipelineMetrics.DivergedExecutors, "execution nodes that detected their divergence", null),
+                new(DivergenceMetrics.DivergedNodes, "diverged nodes of any role in whole runs"),
+                new(PipelineMetrics.DivergedExecutors, "execution nodes that detected their divergence"),
             ]),
-        ([], [new(CollectionWatch.Longest, "seconds of collection outage", null)]),
-        ([], [new(RecoveryMetrics.CalledOff, "called-off upgrades", _ => 1)]),
-        ([], [new(ScheduleDrift.OffSchedule, "runs off schedule", _ => 1)]),
+        (InWindow: [], InRun: [new(CollectionWatch.Longest, "seconds of collection outage")]),
+        (InWindow: [], InRun: [new(RecoveryMetrics.CalledOff, "called-off upgrades", OnePerRun)]),
+        (InWindow: [], InRun: [new(ScheduleDrift.OffSchedule, "runs off schedule", OnePerRun)]),
     ];
 
-    /// <summary>Adds <see cref="HaltedAtEnd"/> to one side of a comparison, measured in the same way on both.</summary>
+    /// <summary>Returns one side of a pair with <see cref="HaltedAtEnd"/>. If the baseline does not store it, both sides infer it, so that they are comparable.</summary>
     public static BaselineRun WithHalt(BaselineRun run, ComparedRun pair)
     {
         bool? isHalted = pair.Before?.EndsHalted is null ? BaselineMigration.InferHalt(run) : run.EndsHalted;
@@ -69,6 +71,8 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
         return Denominator(run) is { } denominator
             ? new SafetyTally((int)Math.Round(value.Value * denominator), denominator) : null;
     }
+
+    private static int? OnePerRun(BaselineRun run) => 1;
 }
 
 /// <summary>A count, with its denominator if it has one.</summary>
@@ -113,10 +117,10 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     /// <summary>The change in words, as in <c>diverged execution nodes rose from 0 of 60 to 18 of 60</c>.</summary>
     public string What => $"{Measure.Noun} {(IsRise ? "rose" : "fell")} from {Before} to {Now}";
 
-    /// <summary>Whether it only gives the nodes behind a significant change in the runs with a divergence.</summary>
+    /// <summary>Whether this counts diverged nodes, and the share of runs with a divergence changed significantly in the same direction.</summary>
     public bool IsDetail { get; private init; }
 
-    /// <summary>The significance in parentheses; empty if the verdict on the runs has settled it.</summary>
+    /// <summary>The significance in parentheses; empty if only the test of the diverged runs is significant.</summary>
     public string Verdict => IsDetail && !IsSignificant ? "" : $" ({Significance})";
 
     public string Text => What + Verdict;
@@ -165,8 +169,9 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
         {
             SafetyChange[] changes = [.. inWindow.Select(SumOverSeeds).OfType<SafetyChange>().Where(Differs)];
             foreach (SafetyChange change in changes) yield return change;
-            if (inRun.Select(SumOverSeeds).OfType<SafetyChange>().FirstOrDefault() is { } wholeRun && Differs(wholeRun)
-                && !changes.Any(change => change.IsRise == wholeRun.IsRise)) yield return wholeRun;
+            SafetyChange? wholeRun = inRun.Select(SumOverSeeds).OfType<SafetyChange>().FirstOrDefault();
+            if (wholeRun is null || !Differs(wholeRun)) continue;
+            if (!changes.Any(change => change.IsRise == wholeRun.IsRise)) yield return wholeRun;
         }
 
         static BaselineRun WithDerivedMetrics(BaselineRun run, ComparedRun pair) =>
@@ -174,10 +179,17 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
 
         static bool Differs(SafetyChange change) => change.Before.Rate != change.Now.Rate;
 
-        SafetyChange? SumOverSeeds(SafetyMeasure measure) => pairs
-            .Select(pair => measure.In(pair.Before) is { } before && measure.In(pair.Now) is { } now
-                ? new SafetyChange(set[0].Key, measure, before, now)
-                : null).OfType<SafetyChange>().DefaultIfEmpty()
-            .Aggregate((sum, change) => sum! with { Before = sum.Before + change!.Before, Now = sum.Now + change.Now });
+        SafetyChange? SumOverSeeds(SafetyMeasure measure)
+        {
+            SafetyChange? sum = null;
+            foreach ((BaselineRun Before, BaselineRun Now) pair in pairs)
+            {
+                if (measure.In(pair.Before) is not { } before || measure.In(pair.Now) is not { } now) continue;
+                sum = sum is null ? new SafetyChange(set[0].Key, measure, before, now)
+                    : sum with { Before = sum.Before + before, Now = sum.Now + now };
+            }
+
+            return sum;
+        }
     }
 }

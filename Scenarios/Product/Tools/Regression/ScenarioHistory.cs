@@ -7,14 +7,14 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>The past checks of a scenario: pooled runs with new seeds, and metrics over time.</summary>
+/// <summary>The past checks of a scenario, as rates and as charts over time. Each parameter set has a pool: its runs with new seeds from all checks with the same inputs and simulator.</summary>
 internal sealed class ScenarioHistory
 {
     private const int MaxChecks = 90;
 
-    /// <summary>The maximum number of parameter sets per chart, for legibility.</summary>
     private const int MaxSets = 6;
 
+    /// <summary>One run of each parameter set.</summary>
     private readonly PlannedRun[] sets;
 
     private readonly PastChecks past;
@@ -22,8 +22,7 @@ internal sealed class ScenarioHistory
     /// <summary>The pool of each set.</summary>
     private readonly SetPool[] pools;
 
-    /// <summary>The dates on which the scenario was checked, in order, each with what it has of the current sets.
-    /// </summary>
+    /// <summary>The last check of each date, oldest first, with its results for each current set, or null.</summary>
     private readonly (PastCheck Check, PastSet?[] Sets)[] checksByDate;
 
     /// <summary>Collects a scenario's checks from the history.</summary>
@@ -97,21 +96,18 @@ internal sealed class ScenarioHistory
     public IEnumerable<MetricHistory> Charts()
     {
         (PastCheck Check, PastSet?[] Sets)[] shown = [.. checksByDate.TakeLast(MaxChecks)];
-        return
-            from metric in sets.SelectMany(HistoryEntry.MetricsOf).Distinct()
-            from setIndexes in Enumerable.Range(0, sets.Length).Chunk(MaxSets)
-            let setNames = Array.ConvertAll(setIndexes, place => sets[place].Set.Name)
-            let chart = MetricHistory.Of(
-                sets.Length <= MaxSets ? Name
-                    : $"{Name}, {setNames[0]}{(setNames.Length > 1 ? $" to {setNames[^1]}" : "")}",
-                metric, setNames,
-                [
-                    .. shown.Select((entry, i) => new HistoryPoint(entry.Check.Date, i == 0 ? null : ChangeBefore(i),
-                        [.. setIndexes.Index()
-                            .SelectMany(place => Marks(metric, place.Index, entry.Sets[place.Item]))])),
-                ])
-            where chart.Nights.Any(point => point.Marks.Count > 0)
-            select chart;
+        return sets.SelectMany(HistoryEntry.MetricsOf).Distinct()
+            .SelectMany(_ => Enumerable.Range(0, sets.Length).Chunk(MaxSets), Chart)
+            .Where(chart => chart.Nights.Any(point => point.Marks.Count > 0));
+
+        MetricHistory Chart(MetricDefinition metric, int[] setIndexes)
+        {
+            string[] setNames = Array.ConvertAll(setIndexes, index => sets[index].Set.Name);
+            string range = setNames.Length > 1 ? $"{setNames[0]} to {setNames[^1]}" : setNames[0];
+            return MetricHistory.Of(sets.Length <= MaxSets ? Name : $"{Name}, {range}", metric, setNames,
+                [.. shown.Select((entry, i) => new HistoryPoint(entry.Check.Date, i == 0 ? null : ChangeBefore(i),
+                    [.. setIndexes.SelectMany((index, series) => Marks(metric, series, entry.Sets[index]))]))]);
+        }
 
         string? ChangeBefore(int point) => PastChecks.NameChange(
             !InputsOn(point).SequenceEqual(InputsOn(point - 1)),
@@ -153,6 +149,8 @@ internal sealed class ScenarioHistory
         static bool IsBroken(HistoryEntry.Run run) => run.Has(RunEvent.Violation) || run.Has(RunEvent.Fork);
     }
 
+    /// <summary>A set's marks on one date: the result of the file's seeds, and that of the date's new seeds.</summary>
+    /// <param name="place">The set's index within its chart.</param>
     private IEnumerable<HistoryMark> Marks(MetricDefinition metric, int place, PastSet? set)
     {
         if (set is null) yield break;
@@ -180,13 +178,13 @@ internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Run
     /// <summary>Runs whose outcome a fork or violation left unknown, not counted in <see cref="Runs"/>.</summary>
     public int Broken { get; init; }
 
-    /// <summary>Runs that could not show the event, not counted in <see cref="Runs"/>.</summary>
+    /// <summary>Runs whose epoch schedule could not be judged, not counted in <see cref="Runs"/>.</summary>
     public int Unjudged { get; init; }
 
-    /// <inheritdoc cref="SetPool.Dates"/>
+    /// <summary>The dates that added runs to the pool, in order.</summary>
     public IReadOnlyList<DateOnly> Dates { get; init; } = [];
 
-    /// <inheritdoc cref="SetPool.Change"/>
+    /// <summary>What changed (scenario, simulator or both) before the pool began; null if nothing did.</summary>
     public string? Change { get; init; }
 
     public int Unknown => Unfinished + Broken + Unjudged;
@@ -202,13 +200,13 @@ internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Run
             Estimate share = Share;
             string level = Invariant($"anytime-valid {100 * Estimate.Confidence:0}% CI");
             string low = Percent(share.Low, Math.Floor), high = Percent(share.High, Math.Ceiling);
-            return Invariant($"{Count} of {Words.Count(Runs, "run")} {Event.Verb}")
-                + (Unfinished == 0 ? "" : Invariant($", {Unfinished} more did not finish"))
-                + (Unjudged == 0 ? "" : Invariant($", {Unjudged} more could not be judged"))
-                + (Broken == 0 ? "" : Invariant($", {Broken} more forked or violated an invariant")) + ": "
-                + (Count == 0 ? $"below {high} ({level})"
-                    : Count == Runs ? $"above {low} ({level})"
-                    : $"{Percent(share.Value, Math.Round)} ({level} {low} to {high})");
+            string counts = Invariant($"{Count} of {Words.Count(Runs, "run")} {Event.Verb}");
+            if (Unfinished != 0) counts += Invariant($", {Unfinished} more did not finish");
+            if (Unjudged != 0) counts += Invariant($", {Unjudged} more could not be judged");
+            if (Broken != 0) counts += Invariant($", {Broken} more forked or violated an invariant");
+            if (Count == 0) return $"{counts}: below {high} ({level})";
+            if (Count == Runs) return $"{counts}: above {low} ({level})";
+            return $"{counts}: {Percent(share.Value, Math.Round)} ({level} {low} to {high})";
         }
     }
 

@@ -1,6 +1,6 @@
 namespace FlowSim.Scenarios.Replaying;
 
-/// <summary>A changed value: a field of a run record that differs between two builds.</summary>
+/// <summary>A field of a run record that differs between two builds.</summary>
 /// <param name="Name">Its path in the record, or a metric's name.</param>
 /// <param name="Older">The older build's value; null if absent.</param>
 /// <param name="Newer">This build's value; null if absent.</param>
@@ -35,17 +35,20 @@ internal sealed record ChangedRecordField(string Name, string? Older, string? Ne
         IEnumerable<ChangedRecordField> Compare(string name, JsonElement? older, JsonElement? newer) =>
             (older?.ValueKind, newer?.ValueKind) switch
             {
-                (JsonValueKind.Object, JsonValueKind.Object) => Names(older!.Value)
-                    .Union(Names(newer!.Value).Where(countsIfNew))
-                    .SelectMany(member =>
-                        Compare(PathOf(name, member), Member(older.Value, member), Member(newer.Value, member))),
-                (JsonValueKind.Array, JsonValueKind.Array) => Enumerable
-                    .Range(0, Math.Max(older!.Value.GetArrayLength(), newer!.Value.GetArrayLength()))
-                    .SelectMany(i => Compare(FormattableString.Invariant($"{name}[{i}]"), Item(older.Value, i),
-                        Item(newer.Value, i))).Take(1),
+                (JsonValueKind.Object, JsonValueKind.Object) => CompareMembers(name, older!.Value, newer!.Value),
+                (JsonValueKind.Array, JsonValueKind.Array) => FirstItemDifference(name, older!.Value, newer!.Value),
                 (not null, not null) when JsonElement.DeepEquals(older!.Value, newer!.Value) => [],
                 _ => [new ChangedRecordField(name, older?.GetRawText(), newer?.GetRawText())],
             };
+
+        IEnumerable<ChangedRecordField> CompareMembers(string name, JsonElement older, JsonElement newer) =>
+            Names(older).Union(Names(newer).Where(countsIfNew))
+                .SelectMany(member => Compare(PathOf(name, member), Member(older, member), Member(newer, member)));
+
+        IEnumerable<ChangedRecordField> FirstItemDifference(string name, JsonElement older, JsonElement newer) =>
+            Enumerable.Range(0, Math.Max(older.GetArrayLength(), newer.GetArrayLength()))
+                .SelectMany(i => Compare(FormattableString.Invariant($"{name}[{i}]"), Item(older, i), Item(newer, i)))
+                .Take(1);
     }
 
     private static IEnumerable<string> Names(JsonElement json) =>

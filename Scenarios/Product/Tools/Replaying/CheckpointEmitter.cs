@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Replaying;
 /// <summary>Re-simulates a run and emits digest checkpoints, for comparison with another build.</summary>
 internal sealed class CheckpointEmitter(PlannedRun run)
 {
-    /// <summary>The hidden verb by which one build queries another.</summary>
+    /// <summary>The hidden command by which one build queries another.</summary>
     public const string Verb = "trail";
 
     /// <summary>
@@ -100,7 +100,8 @@ internal sealed class CheckpointEmitter(PlannedRun run)
             last = entry.At;
             View before = highest;
             if (entry.What is Notice.EnteredView { View: var entered }) highest = View.Max(highest, entered);
-            if (before == view || (highest == view && before < view))
+            bool isWithinView = before == view || (highest == view && before < view);
+            if (isWithinView)
                 events.Add(new DigestCheckpoint(digest.Text,
                     $"{TimeText.Absolute(entry.At)}  {DigestEntryText.Describe(entry, directory)}"));
         }
@@ -110,7 +111,7 @@ internal sealed class CheckpointEmitter(PlannedRun run)
         new(broken.Digest!, $"the run breaks off: {ScenarioException.OneLine(broken.Message)}");
 }
 
-/// <summary>A checkpoint: a point in a run, with the digest of all earlier events.</summary>
+/// <summary>A point in a run, with the digest of all earlier events.</summary>
 /// <param name="Name">The view that begins there, or a description of the next event.</param>
 internal readonly record struct DigestCheckpoint(string Digest, string Name)
 {
@@ -123,7 +124,7 @@ internal readonly record struct DigestCheckpoint(string Digest, string Name)
 }
 
 /// <summary>One build's trace and explanation of a view.</summary>
-/// <param name="DigestEntries">The events from its first entry until a higher view is entered.</param>
+/// <param name="DigestEntries">The events from when the first node enters the view until one enters a higher view.</param>
 /// <param name="Sentences">The output of <c>explain</c>.</param>
 internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> DigestEntries, IReadOnlyList<string> Sentences)
 {

@@ -8,15 +8,15 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Replaying;
 
-/// <summary>Simulates a run again to tell its story.</summary>
+/// <summary>Simulates a run again to tell its story: a headline and its key events, in words.</summary>
 internal static class RunExplainer
 {
     /// <summary>The length of a printed story, with the run's name and the command that follows it.</summary>
     private const int MaxLines = 20;
 
-    /// <remarks>A cached run has passed its checks. In any other, a violation by too many faulty nodes ends the story.
-    /// </remarks>
-    /// <param name="complete">Completes a measurement for evaluation.</param>
+    /// <summary>Simulates the run and builds its story.</summary>
+    /// <remarks>Invariants are checked only if the run is not cached, as a cached one has passed. If one is violated because more nodes are faulty than the protocol tolerates, the story ends there.</remarks>
+    /// <param name="complete">Adds the metrics that depend on the scenario to a measurement.</param>
     /// <exception cref="InvariantViolation">FlowSim failed, or the run differs from its record.</exception>
     public static RunStory Story(
         OneRun entry, Func<PlannedRun, Measurement, Measurement> complete, TextWriter error, CancellationToken cancel)
@@ -50,15 +50,16 @@ internal static class RunExplainer
     /// <summary>The printed story.</summary>
     /// <param name="replay">The command that replays the run.</param>
     /// <param name="columns">The terminal's width; null for none.</param>
-    public static IReadOnlyList<string> Lines(RunStory story, string title, string replay, int? columns) =>
-    [
-        title, .. story.Lines(MaxLines - 2, columns),
-        .. story.View is { } view
-            ? [FormattableString.Invariant($"Events: {replay} --views {Math.Max(view, 6) - 5}..{view + 1}")]
-            : (string[])[],
-    ];
+    public static IReadOnlyList<string> Lines(RunStory story, string title, string replay, int? columns)
+    {
+        List<string> lines = [title, .. story.Lines(MaxLines - 2, columns)];
+        // Suggest the five views before the story's key view, from view 1 at the earliest, and the one after it.
+        if (story.View is { } view)
+            lines.Add(FormattableString.Invariant($"Events: {replay} --views {Math.Max(view, 6) - 5}..{view + 1}"));
+        return lines;
+    }
 
-    /// <summary>Knows when a run ended that a violation cut short.</summary>
+    /// <summary>Records the time of the latest event, which is the end of a run that a violation cut short.</summary>
     private sealed class LastEvent : IProbe
     {
         public SimTime At { get; private set; }

@@ -14,8 +14,8 @@ internal sealed record ActivationConflict(string Reason, bool Blocks = false)
     public string Text => $"{(Blocks ? "Do not begin" : "Conflict")}: {Reason}";
 }
 
-/// <summary>Applies a plan to a snapshot by the simulator's rules, and describes each conflict, such as a version
-/// boundary that would stop the new build.</summary>
+/// <summary>Checks an upgrade plan against a snapshot of the real chain, by the simulator's rules.</summary>
+/// <remarks>A version beacon lists version boundaries: heights at which execution nodes with an older build stop. The checks are whether a boundary stops the new or the current builds, whether governance can set the plan's own boundary, and whether a protocol version is about to activate.</remarks>
 internal sealed class ActivationConflicts
 {
     private const string SealingHalts = "and sealing halts unless two others remain";
@@ -55,9 +55,11 @@ internal sealed class ActivationConflicts
         SemanticVersion[] current = [.. Executors.Except(plan.Nodes(StepKind.Revert))
             .Select(node => BuildOf(node, request.Inventory.Current(node))), .. reverted];
 
-        // Nodes that revert are meant to stop at a boundary that lies ahead.
-        Stop? plannedStop = FindStop(installed
-            .Concat(reverted.Where(build => FindStop(build) is { BlocksAhead: null })).Min() ?? request.Inventory.To);
+        // Nodes that revert are meant to stop at a boundary that lies ahead, so only a passed one counts for them.
+        IEnumerable<SemanticVersion> revertedAndStopped =
+            reverted.Where(build => FindStop(build) is { BlocksAhead: null });
+        SemanticVersion oldestInstalled = installed.Concat(revertedAndStopped).Min() ?? request.Inventory.To;
+        Stop? plannedStop = FindStop(oldestInstalled);
         IEnumerable<Stop> currentStops = current.Order().Select(FindStop).OfType<Stop>().DistinctBy(stop => stop.Height)
             .Where(stop => stop.Height != plannedStop?.Height);
         ActivationConflict?[] found =
@@ -152,7 +154,7 @@ internal sealed class ActivationConflicts
 
     private double SecondsOf(ulong views) => request.ChainLengths.SecondsOf(views);
 
-    /// <summary>When the chain is a number of views or blocks past the snapshot.</summary>
+    /// <summary>When the chain will be a number of views or blocks past the snapshot, as in "about 2 h after the snapshot (30 min before the upgrade's time)".</summary>
     private string When(ulong views)
     {
         string after = $"about {Words.Time(SecondsOf(views))} after the snapshot";

@@ -11,11 +11,9 @@ using FlowSim.Scenarios.Running;
 namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>The <c>brief</c> command: generates an upgrade runbook for node operators.</summary>
-/// <remarks>The command writes an ordinary scenario file and simulates it as <c>run</c> does.</remarks>
-/// <param name="request">The upgrade.</param>
+/// <remarks>It writes the node scripts and a draft, and for an HCU compares procedures. It then simulates the plan with its variants (the rehearsals), simulates the recovery from each failure that they showed, and writes the final runbook with its evidence. The simulations are ordinary scenario files, which it treats as <c>run</c> does.</remarks>
 /// <param name="options">The run options; their file is the node list.</param>
-/// <param name="output">Receives the verdict and the files, and progress unless the options redirect it.
-/// </param>
+/// <param name="output">Receives the verdict and the files, and progress unless the options redirect it.</param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>
 internal sealed class BriefCommand(
     RunbookRequest request, RunOptions options, TextWriter output, TextWriter error, int? columns)
@@ -46,7 +44,7 @@ internal sealed class BriefCommand(
             [.. scripts, .. ((string[])[Page, DraftPage, EvidenceSheet.Page]).SelectMany(ResultsFolder.FilesOf)]);
         foreach (string script in scripts)
             folder.Write(file, script, stream => stream.Write(Encoding.UTF8.GetBytes(NodeScripts.TextOf(script))));
-        if (new BriefSheet(upgrade, []) is { NeedsNoRuns: true } withoutRuns)
+        if (new BriefSheet(upgrade, outcomes: []) is { NeedsNoRuns: true } withoutRuns)
         {
             Remove(file, DraftPage);
             Remove(file, EvidenceSheet.Page);
@@ -56,19 +54,19 @@ internal sealed class BriefCommand(
 
         bool compares = upgrade is { Strategy: ByHeight, Chosen: null };
         string unfinished = HasFinishedPage(folder, file) ? DraftPage : Page;
-        Sheet draft = new BriefSheet(upgrade with { IsTimingOpen = compares }, []).Make();
+        Sheet draft = new BriefSheet(upgrade with { IsTimingOpen = compares }, outcomes: []).Make();
         progress.Write($"Draft, until the simulation has finished: {folder.Write(file, draft, unfinished)}\n");
         string? study = WriteStudy(upgrade, file, command);
         FileResults? compared = null;
         if (upgrade.Strategy is ByHeight)
         {
             progress.Write(compares ? "Comparing procedures.\n" : "Estimating the halt risk.\n");
-            upgrade = upgrade with
+            ProcedureComparison? comparison = new ProcedureStudy(upgrade).Run(procedures =>
             {
-                Comparison = new ProcedureStudy(upgrade).Run(scenarios =>
-                    (compared = SimulateProcedures(ProceduresPathOf(file), command, scenarios, cancel))
-                        is { Code: ExitCode.Ok } ? compared.Scenarios : null),
-            };
+                compared = SimulateProcedures(ProceduresPathOf(file), command, procedures, cancel);
+                return compared.Code is ExitCode.Ok ? compared.Scenarios : null;
+            });
+            upgrade = upgrade with { Comparison = comparison };
             if (upgrade.Comparison is null) return compared!.Code;
             progress.Write($"Simulating the chosen procedure, {upgrade.Comparison.Best.Name}, with all nodes.\n");
         }
@@ -76,7 +74,8 @@ internal sealed class BriefCommand(
         IReadOnlyList<RunbookScenario> rehearsals = upgrade.Strategy.Rehearsals(upgrade.Rehearsed);
         RunbookScenario[] all = [.. rehearsals, .. EmergencyCases.Rehearsals(upgrade.Rehearsed)];
         FileResults results = SimulatePlan(upgrade, file, command, all, isContinued: false, cancel);
-        if (results.Folder is null || !results.Outcomes.ContainsKey(rehearsals[0].Name)) return results.Code;
+        string plannedScenario = rehearsals[0].Name;
+        if (results.Folder is null || !results.Outcomes.ContainsKey(plannedScenario)) return results.Code;
         RunbookResult[] outcomes =
             [.. rehearsals.Select(scenario => results.Outcomes.GetValueOrDefault(scenario.Name))
                 .OfType<RunbookResult>()];
@@ -132,13 +131,12 @@ internal sealed class BriefCommand(
         if (request.Plan.InTurns is not null) yield return ("Restarts", EvidenceSheet.AssumedLoading(request));
         if (request is { Strategy.HasDeadline: true, Plan.Steps.Count: > 0 })
             yield return ("Activation", $"{LateNodes.MaySet} {new LateNodes(request, request.Clusters).Verdict}");
-        string[] blanks = [.. ((string?[])
-        [
-            request.Announced is null ? "--announced" : null, request.Contact is null ? "--call" : null,
-            request is { Plan.Boundary: not null, Height: null } ? "--height" : null,
-            request is { Strategy: ByProtocolVersion, ProtocolVersion: null } ? "--protocol-version" : null,
-        ]).OfType<string>()];
-        if (blanks.Length > 0) yield return ("Blanks to fill in", $"Use {Words.List(blanks)}.");
+        List<string> missingOptions = [];
+        if (request.Announced is null) missingOptions.Add("--announced");
+        if (request.Contact is null) missingOptions.Add("--call");
+        if (request is { Plan.Boundary: not null, Height: null }) missingOptions.Add("--height");
+        if (request is { Strategy: ByProtocolVersion, ProtocolVersion: null }) missingOptions.Add("--protocol-version");
+        if (missingOptions.Count > 0) yield return ("Blanks to fill in", $"Use {Words.List(missingOptions)}.");
     }
 
     /// <summary>Saves a rolling upgrade's plan as a study, and returns its path; null for other plans.</summary>
@@ -150,9 +148,11 @@ internal sealed class BriefCommand(
         return study;
     }
 
-    private static bool HasFinishedPage(ResultsFolder folder, string file) =>
-        Path.Combine(folder.FolderOf(file), $"{Page}.html") is var path && File.Exists(path)
-        && !File.ReadAllText(path).Contains(BriefSheet.Draft);
+    private static bool HasFinishedPage(ResultsFolder folder, string file)
+    {
+        string path = Path.Combine(folder.FolderOf(file), $"{Page}.html");
+        return File.Exists(path) && !File.ReadAllText(path).Contains(BriefSheet.Draft);
+    }
 
     private FileResults SimulatePlan(RunbookRequest request, string file, string command,
         IReadOnlyList<RunbookScenario> scenarios, bool isContinued, CancellationToken cancel)

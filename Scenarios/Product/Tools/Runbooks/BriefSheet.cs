@@ -3,8 +3,7 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Builds the operators' runbook: the verdict, and then checklists.</summary>
-/// <param name="request">The upgrade.</param>
+/// <summary>Builds the operators' runbook as a <see cref="Sheet"/>: the verdict, a summary, facts such as the upgrade height, and then the sections (parts) with checklists.</summary>
 /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first; empty until they finish.</param>
 internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes)
 {
@@ -13,7 +12,7 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
 
     public const string Draft = "Draft: wait for the simulation to finish, and send the finished runbook.";
 
-    /// <summary>How much text the operators' rows may have to precede the steps.</summary>
+    /// <summary>Above these limits, the operators' rows of the table of duties move behind the steps.</summary>
     private const int MaxRows = 8, MaxPerRow = 120;
 
     private readonly FleetSchedule plan = request.Plan;
@@ -101,21 +100,21 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
         List<SheetPart> parts = [];
         if (plan.IsDowngrade) parts.Add(RollingSteps.BeforeDowngrade(request));
         else if (plan.RevertsExecutors) parts.Add(RollingSteps.BeforeRevert(request));
-        SheetPart[] duties = DutyTables();
-        parts.Add(duties[0]);
+        (SheetPart duties, SheetPart[] operatorTable) = DutyTables();
+        parts.Add(duties);
         if (checks.All is [_, ..] points) parts.Add(new("What must the coordinator know?", "") { Points = points });
         if (!request.HasNodeSteps)
         {
             // A downgrade still runs the script, to choose the root state.
             if (plan.IsDowngrade) parts.Insert(1, NodeScripts.Answers);
-            return [.. parts, BySpork.Referral, .. duties[1..], .. Activation()];
+            return [.. parts, BySpork.Referral, .. operatorTable, .. Activation()];
         }
 
         parts.AddRange([CommonSteps.Preparation(request), CommonSteps.AfterRestart(request), NodeScripts.Answers]);
         if (plan.InTurns is { } turns) parts.Add(RollingText.Turns(request, plan, turns));
         HeightSteps? height = request.Strategy is ByHeight ? new(request) : null;
         parts.AddRange(height is null ? RestartText.Part(plan, request.RestartRule) : [height.Upgrade]);
-        parts.AddRange([.. duties[1..], .. Activation()]);
+        parts.AddRange([.. operatorTable, .. Activation()]);
         parts.AddRange([.. height?.Contingencies ?? [], .. StallSteps.Parts(request, outcomes)]);
         return parts;
     }
@@ -129,20 +128,19 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
     ];
 
     /// <summary>The table of duties. If the operators' rows are too many, they go into a second table.</summary>
-    private SheetPart[] DutyTables()
+    private (SheetPart Duties, SheetPart[] OperatorTable) DutyTables()
     {
         IReadOnlyList<IReadOnlyList<string>> table = Duties.List(request), operatorRows = [.. table.Skip(Duties.Heads)];
         SheetPart whole = new("Who does what?", "") { Table = table, Heads = Duties.Heads };
         if (operatorRows.Count <= MaxRows
             && operatorRows.Sum(row => row.Sum(cell => cell.Length)) <= MaxRows * MaxPerRow)
-            return [whole];
-        return
-        [
-            whole with { Table = [["", .. table[0].Skip(1)], .. table.Take(1..Duties.Heads)] },
-            new("Which nodes are yours?", "") { Table = [table[0], .. operatorRows], IsOnNewSheet = true },
-        ];
+            return (whole, []);
+        IReadOnlyList<string> headings = table[0];
+        return (whole with { Table = [["", .. headings.Skip(1)], .. table.Take(1..Duties.Heads)] },
+            [new("Which nodes are yours?", "") { Table = [headings, .. operatorRows], IsOnNewSheet = true }]);
     }
 
+    /// <summary>The sections on how many nodes may stay outdated, and on activating a protocol version; none if no role needs the new version.</summary>
     private SheetPart[] Activation()
     {
         if (request.Strategy.Needed.Count == 0 && plan.Steps.Count > 0) return [];

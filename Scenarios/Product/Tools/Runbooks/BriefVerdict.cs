@@ -21,9 +21,17 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
     public string Text => Join(Sheet.ParagraphBreak,
         [.. conflicts.Select(conflict => conflict.Text), .. Paragraphs().Select(sentences => Join(" ", sentences))]);
 
-    public HaltRisk? Risk => request.Strategy is not ByHeight ? null
-        : new HaltRisk(request.ShareOfAllChunks > 0 ? request.Change : null, Planned.Halts,
-            request.Comparison?.Covers(request.ChunkShare) == true ? request.Comparison : null);
+    /// <summary>The risk that the plan halts sealing; null unless it is an HCU.</summary>
+    public HaltRisk? Risk
+    {
+        get
+        {
+            if (request.Strategy is not ByHeight) return null;
+            string? change = request.ShareOfAllChunks > 0 ? request.Change : null;
+            bool hasComparison = request.Comparison?.Covers(request.ChunkShare) == true;
+            return new HaltRisk(change, Planned.Halts, hasComparison ? request.Comparison : null);
+        }
+    }
 
     /// <summary>What opens the runbook if the plan itself halted or had other symptoms; otherwise empty.</summary>
     public string Warning
@@ -52,13 +60,21 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
             + $"strikes"
         : FirstAnswer.AsPlanned;
 
-    private string SimulatedAnswer => Risk?.Text ?? (request.Factor == 1
-        ? new FirstAnswer(Planned, request.Strategy is BySpork, checks.Fatal) { Condition = Condition }.Text
-        : new LongAnswer(request, Planned, checks).Text);
+    private string SimulatedAnswer
+    {
+        get
+        {
+            if (Risk is { } risk) return risk.Text;
+            if (request.Factor != 1) return new LongAnswer(request, Planned, checks).Text;
+            bool isSpork = request.Strategy is BySpork;
+            return new FirstAnswer(Planned, isSpork, checks.Fatal) { Condition = Condition }.Text;
+        }
+    }
 
     private static string Join(string separator, IEnumerable<string> texts) =>
         string.Join(separator, texts.Select(text => text.Trim()).Where(text => text.Length > 0));
 
+    /// <summary>The paragraphs that follow the conflicts, each as sentences, some of which may be empty.</summary>
     private string[][] Paragraphs()
     {
         if (IsBlocked) return [];

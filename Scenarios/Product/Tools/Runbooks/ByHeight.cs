@@ -7,8 +7,7 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>A height-coordinated upgrade (HCU): execution nodes stop at a height and resume with the new version.
 /// </summary>
-/// <remarks>As in flow-go, operators restart verification nodes; <see cref="ProcedureStudy"/> finds the best timing.
-/// </remarks>
+/// <remarks>As in flow-go, operators restart verification nodes; <see cref="ProcedureStudy"/> finds the best timing. In one timing, the drain, execution nodes wait at the height until the verification nodes have upgraded. The members give the restart schedule (<see cref="PlanFor"/>), the operators' tasks (<see cref="Day"/>), and the scenarios that simulate the plan and its variants (<see cref="Rehearsals"/>).</remarks>
 internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
 {
     /// <summary>The share of chunks that the new rules change, unless the user gives one.</summary>
@@ -123,18 +122,17 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
         NodeSpec[] executors = [.. inventory.NodesOf(Role.Execution)];
         SemanticVersion newestOld = executors.SelectMany(IEnumerable<SemanticVersion> (node) =>
         {
-            SemanticVersion before = inventory.Current(node) is var version && version.CompareTo(inventory.To) < 0
-                ? version
-                : previous;
+            SemanticVersion current = inventory.Current(node);
+            SemanticVersion before = current.CompareTo(inventory.To) < 0 ? current : previous;
             return [before, NodeImage.Reported(before, inventory.FlavourOf(node))];
         }).Max()!;
         SemanticVersion required = OldestNew(executors),
             withAccess = OldestNew([.. executors, .. inventory.NodesOf(Role.Access)]);
-        return withAccess.CompareTo(newestOld) > 0 ? withAccess
-            : required.CompareTo(newestOld) > 0 ? required
-            : throw new ScenarioException($"{inventory.File}: no version boundary stops {newestOld} and admits "
-                + $"{required}, because flow-go compares a build suffix as a pre-release; upgrade to a higher patch "
-                + "version");
+        if (withAccess.CompareTo(newestOld) > 0) return withAccess;
+        if (required.CompareTo(newestOld) > 0) return required;
+        throw new ScenarioException($"{inventory.File}: no version boundary stops {newestOld} and admits "
+            + $"{required}, because flow-go compares a build suffix as a pre-release; upgrade to a higher patch "
+            + "version");
 
         SemanticVersion OldestNew(NodeSpec[] nodes) => nodes
             .Select(node => NodeImage.Reported(inventory.To, inventory.FlavourOf(node))).Prepend(inventory.To).Min()!;
@@ -145,32 +143,44 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
         const string Pending = "To be determined by the simulation";
         IReadOnlyList<PlanStep> steps = PlanFor(request).Steps;
         string height = request.Height is { } known ? FormattableString.Invariant($"height {known}") : "the height";
-        int batches = steps.Count(step => step is { Kind: StepKind.Revert, Roles: [Role.Execution] });
-        string old = batches > 0 ? "the old version" : "the current version";
-        return [.. steps.Select((step, i) => (step.Kind, step.Roles[0]) switch
+        int revertBatches = steps.Count(step => step is { Kind: StepKind.Revert, Roles: [Role.Execution] });
+        string old = revertBatches > 0 ? "the old version" : "the current version";
+        return [.. steps.Select((step, index) => step.Kind switch
         {
-            (StepKind.Revert, var role) => OperatorTask.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes to revert"
-                    + (batches > 1 && i < batches ? FormattableString.Invariant($", batch {i + 1}") : ""),
-                $"Restart with {step.Version}.{RestartText.Limits(step)}",
-                (i >= batches ? "Now" : i == 0 ? "Now, after the comparison" : "Once the previous batch has caught up")
-                    + (request.Timing.Drains && role == Role.Execution ? ", and before you set the stop"
-                        : $", at the latest {request.Clock.Text(step.From)}"),
-                NodeScripts.Passed),
-            (StepKind.AtHeight, _) when request.Timing.Drains => OperatorTask.Of(step, "Execution nodes",
+            StepKind.Revert => RevertTask(step, step.Roles[0], index),
+            StepKind.AtHeight when request.Timing.Drains => OperatorTask.Of(step, "Execution nodes",
                 $"Keep the node up with {old}, also after it stops executing. Then restart it with {step.Version}.",
                 $"On the coordinator's signal, after {height}{Expected(step)}", NodeScripts.Passed),
-            (StepKind.AtHeight, _) => OperatorTask.Of(step, "Execution nodes",
+            StepKind.AtHeight => OperatorTask.Of(step, "Execution nodes",
                 $"Keep {old}, also across restarts, until the node stops at the height. Then start {step.Version}.",
                 request.IsTimingOpen ? Pending : $"At {height}{Expected(step)}", NodeScripts.Passed),
-            (_, var role) => OperatorTask.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes",
+            _ => OperatorTask.Of(step, $"{Sentence(NodesFormat.NameOf(step.Roles[0]))} nodes",
                 $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.{RestartText.Limits(step)}",
-                role == Role.Verification && request.IsTimingOpen ? Pending
-                    : step.IsScripted ? $"Within {Words.Time(step.Until - step.From)} after "
-                        + (request.Timing.Drains ? $"the block before {height} is sealed"
-                            : $"the node finalizes {Trigger(request)}") + Expected(step)
-                    : Sentence(request.Clock.Text(step.From, step.Until)),
-                NodeScripts.Passed),
+                RestartTime(step), NodeScripts.Passed),
         })];
+
+        // The execution nodes' batches are the plan's first steps.
+        OperatorTask RevertTask(PlanStep step, Role role, int index)
+        {
+            bool isExecutionBatch = index < revertBatches;
+            string batch = isExecutionBatch && revertBatches > 1 ? $", batch {index + 1}" : "";
+            string start = "Now";
+            if (isExecutionBatch)
+                start = index == 0 ? "Now, after the comparison" : "Once the previous batch has caught up";
+            string deadline = request.Timing.Drains && role == Role.Execution ? ", and before you set the stop"
+                : $", at the latest {request.Clock.Text(step.From)}";
+            return OperatorTask.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes to revert{batch}",
+                $"Restart with {step.Version}.{RestartText.Limits(step)}", start + deadline, NodeScripts.Passed);
+        }
+
+        string RestartTime(PlanStep step)
+        {
+            if (step.Roles[0] == Role.Verification && request.IsTimingOpen) return Pending;
+            if (!step.IsScripted) return Sentence(request.Clock.Text(step.From, step.Until));
+            string trigger = request.Timing.Drains ? $"the block before {height} is sealed"
+                : $"the node finalizes {Trigger(request)}";
+            return $"Within {Words.Time(step.Until - step.From)} after {trigger}{Expected(step)}";
+        }
 
         string Expected(PlanStep step) => request.At is null ? "" : $", expected {request.Clock.Text(step.From)}";
     }
@@ -186,9 +196,8 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     private static string Trigger(RunbookRequest request)
     {
         long lead = Lead(request);
-        return request.Height is { } known ? FormattableString.Invariant($"height {Math.Max(1, known - lead)}")
-            : lead == 0 ? "the height"
-            : FormattableString.Invariant($"the height minus {lead}");
+        if (request.Height is { } known) return FormattableString.Invariant($"height {Math.Max(1, known - lead)}");
+        return lead == 0 ? "the height" : FormattableString.Invariant($"the height minus {lead}");
     }
 
     /// <remarks>The contract counts blocks, so the time is only an estimate.</remarks>
@@ -247,36 +256,46 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
             planned.Variant("too-early",
                 $"If {largest.Key} upgrades its execution nodes {Words.Time(HalfPeriod(request))} too early",
                 TooEarly(request, upgrade, largest)),
-            .. request.Timing.Drains ? (RunbookScenario[])
-            [
-                (planned with { Length = height + Rest }).Variant("shared-bug",
-                    $"If {request.Inventory.To} has a bug that all nodes share, in 1 chunk of 50",
-                    upgrade.WithBug("slip", 0.02)),
-            ] : [],
+            .. request.Timing.Drains ? [SharedBug()] : (RunbookScenario[])[],
             // Keep the run short: unsealed blocks make each further minute slower to simulate.
             (planned with { Length = height + Rest }).Variant("bug",
                 $"If {request.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
                 upgrade.WithBug("slip", 0.002, ("effect", "random-result"))),
-            (planned with { Faults = List(Backlog(height)) }).Variant("backlog", "If execution is 40 s behind at the "
-                    + (switchesToDrain ? "height, and the coordinator orders a drain in time" : "height"),
-                switchesToDrain ? WithDrain(("lost-stops", request.Inventory.NodesOf(Role.Execution).Count()))
-                    : upgrade),
-            .. request.Timing.Drains ?
+            WithBacklog(), .. ProcedureHazards(),
+            planned.Variant("slow-restarts", "If a verification node takes 2 min to restart",
+                upgrade.With("operators", Scripts.With(Slow("downtime", "2m", sigma: 0.5)))),
+        ];
+
+        RunbookScenario SharedBug() => (planned with { Length = height + Rest }).Variant("shared-bug",
+            $"If {request.Inventory.To} has a bug that all nodes share, in 1 chunk of 50",
+            upgrade.WithBug("slip", 0.02));
+
+        RunbookScenario WithBacklog()
+        {
+            RunbookScenario behind = planned with { Faults = List(Backlog(height)) };
+            const string Condition = "If execution is 40 s behind at the height";
+            if (!switchesToDrain) return behind.Variant("backlog", Condition, upgrade);
+            return behind.Variant("backlog", $"{Condition}, and the coordinator orders a drain in time",
+                WithDrain(("lost-stops", request.Inventory.NodesOf(Role.Execution).Count())));
+        }
+
+        RunbookScenario[] ProcedureHazards()
+        {
+            if (!request.Timing.IsScripted) return [];
+            if (!request.Timing.Drains)
+                return [planned.Variant("late-scripts",
+                    $"If the scripts stop verification nodes {Words.Time(ScriptDelay)} late",
+                    upgrade with { Rollouts = [.. upgrade.Rollouts.Select(Delayed)] })];
+            YamlMapping everyChunkChanges = ChangeOf(request, height, chunksAffected: 1).Rules();
+            return
             [
                 planned.Variant("lost-stop", "If a restart erases an execution node's stop, and every chunk changes",
-                    WithDrain(("lost-stops", 1)) with { New = ChangeOf(request, height, 1).Rules() }),
+                    WithDrain(("lost-stops", 1)) with { New = everyChunkChanges }),
                 planned.Variant("auto-upgrade", "If an execution node upgrades automatically, and every chunk changes",
-                    WithDrain(("auto-upgrades", 1)) with { New = ChangeOf(request, height, 1).Rules() }),
+                    WithDrain(("auto-upgrades", 1)) with { New = everyChunkChanges }),
                 .. WithChangedBoundary(request, planned, height),
-            ] : request.Timing.IsScripted ? (RunbookScenario[])
-            [
-                planned.Variant("late-scripts",
-                    $"If the scripts stop verification nodes {Words.Time(ScriptDelay)} late",
-                    upgrade with { Rollouts = [.. upgrade.Rollouts.Select(Delayed)] }),
-            ] : [],
-            planned.Variant("slow-restarts", "If a verification node takes 2 min to restart",
-                upgrade.With("operators", Scripts.With(Slow("downtime", "2m", 0.5)))),
-        ];
+            ];
+        }
 
         UpgradePlan WithDrain(params IReadOnlyList<(string, object?)> hazards) => upgrade with
         {

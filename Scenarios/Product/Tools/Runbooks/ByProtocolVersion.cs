@@ -29,7 +29,7 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
     /// <summary>What every verdict depends on, since the simulation gives any release the new version.</summary>
     public static string Assumption(RunbookRequest request) => "The last check requires that this build of "
         + $"{request.Inventory.To} has activated {NewVersion(request)} on a test network. If the build does not "
-        + $"support " + "that version, finalization halts at the activation view.";
+        + "support that version, finalization halts at the activation view.";
 
     /// <summary>The section that follows the rollout.</summary>
     /// <remarks>flow-go's rules are in state/protocol/protocol_state/kvstore/upgrade_statemachine.go.</remarks>
@@ -38,6 +38,7 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
         string when = request.Plan.Steps.Count == 0 ? "" : $", which is planned {request.Clock.Text(request.Plan.End)}";
         string version = request.ProtocolVersion?.ToString(CultureInfo.InvariantCulture) ?? BriefSheet.Blank;
         EpochLengths lengths = request.ChainLengths;
+        // Nodes ignore a view within the safety threshold, so stay at least 50 % beyond it.
         ulong ahead = Math.Max(lengths.ViewsIn((long)ActivationLead.TotalSeconds), lengths.SafetyThreshold * 3 / 2);
         return new SheetPart("When does governance set the view?",
             $"Only after both parts of the last check{when}. If the rollout was stopped, governance sets no view.")
@@ -78,6 +79,9 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
     {
         RunbookScenario planned = Activated(request, Rollout(request, RestartTimes.DefaultDowntime));
         UpgradePlan upgrade = planned.Upgrade;
+        const int TenPercentInMillionths = 100_000;
+        PlannedRollout[] withForgottenNodes =
+            [.. upgrade.Rollouts.Select(rollout => rollout with { Never = TenPercentInMillionths })];
         RunbookScenario today = (planned with { Length = ActivationLead + Rest }).Variant("today",
             "If governance sets the view today, and no further node is upgraded before it",
             upgrade with { Rollouts = [], Governance = ActivatingAt(request, ActivationLead).Governance });
@@ -85,7 +89,7 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
         [
             planned, .. Bugs(request, planned),
             planned.Variant("forgotten", "If 10 % of the remaining nodes are never upgraded, and nobody notices",
-                upgrade with { Rollouts = [.. upgrade.Rollouts.Select(rollout => rollout with { Never = 100_000 })] }),
+                upgrade with { Rollouts = withForgottenNodes }),
             .. request.Inventory.On(request.Inventory.To).Any() ? [today] : (RunbookScenario[])[],
             SlowBlocks(Activated(request, Rollout(request, RestartTimes.DefaultDowntime, ExtraBlockTime))),
         ];

@@ -46,13 +46,13 @@ internal sealed class BySpork() : StrategyRunbook("spork", "the announced time")
     internal override FleetSchedule PlanFor(RunbookRequest request)
     {
         Inventory inventory = request.Inventory;
-        return new FleetSchedule(inventory, inventory.Replaced, inventory is { IsDone: true, IsDowngrade: false } ? []
-            : [new PlanStep(StepKind.Spork, inventory.Nodes, inventory.To, SimDuration.Zero, request.Window)])
-        {
-            IsDowngrade = inventory.IsDowngrade,
-        };
+        bool hasNothingToDo = inventory is { IsDone: true, IsDowngrade: false };
+        PlanStep[] steps = hasNothingToDo ? []
+            : [new PlanStep(StepKind.Spork, inventory.Nodes, inventory.To, SimDuration.Zero, request.Window)];
+        return new FleetSchedule(inventory, inventory.Replaced, steps) { IsDowngrade = inventory.IsDowngrade };
     }
 
+    /// <summary>The operators' one task on upgrade day.</summary>
     public override IReadOnlyList<OperatorTask> Day(RunbookRequest request) =>
     [
         .. PlanFor(request).Steps.Select(step => OperatorTask.Of(step, "All nodes",
@@ -61,6 +61,7 @@ internal sealed class BySpork() : StrategyRunbook("spork", "the announced time")
             Worked)),
     ];
 
+    /// <summary>The runbook's section that refers operators to Flow's guide.</summary>
     /// <remarks>flow-go reads the root snapshot only if its database has no state (initState in cmd/scaffold.go).
     /// </remarks>
     public static SheetPart Referral => new(Question,
@@ -79,6 +80,7 @@ internal sealed class BySpork() : StrategyRunbook("spork", "the announced time")
 
     public override string InsteadOfFaulty(RunbookRequest request) => "Wait for a fixed release.";
 
+    /// <summary>The scenarios to simulate: the spork as planned, and with slow operators.</summary>
     public override IReadOnlyList<RunbookScenario> Rehearsals(RunbookRequest request)
     {
         if (PlanFor(request).Steps is not [var step]) return [];
@@ -93,7 +95,7 @@ internal sealed class BySpork() : StrategyRunbook("spork", "the announced time")
         [
             planned,
             planned.Variant("slow-operators", "If operators take 15 min instead of 5 once the snapshot is ready",
-                upgrade.With("operators", Slow("swap-delay", "15m", 0.6)), Slowest.Times(2)),
+                upgrade.With("operators", Slow("swap-delay", "15m", sigma: 0.6)), longer: Slowest.Times(2)),
         ];
     }
 }

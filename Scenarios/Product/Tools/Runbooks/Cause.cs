@@ -7,6 +7,7 @@ namespace FlowSim.Scenarios.Runbooks;
 /// A cause of a halt or of a diverged node, with its symptom and remedy. To add one, derive a class and list it in
 /// <see cref="All"/>.
 /// </summary>
+/// <remarks>Causes are read from a run's <see cref="ProcessStart"/>s, one for each start of a node. A start is exposed if the node had the wrong version for a block, and manifest if it computed an incorrect result.</remarks>
 /// <param name="name">Names the scenario in which its remedy is tried.</param>
 internal abstract class Cause(string name)
 {
@@ -93,10 +94,13 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
         if (run[MissingApproval.Kind.Name] is not > 0) return [];
         ProcessStart[] diverged =
             [.. run.Starts.Where(start => start is { IsManifest: true, Role: Role.Verification })];
-        ProcessStart[][] blocks = [.. diverged.SelectMany(start => start.Wrong).Select(blocks => blocks.First)
-            .Distinct().Order().Select(height => diverged.Where(start =>
-                start.Wrong.Any(blocks => blocks.First <= height && blocks.Last >= height)).ToArray())];
-        return blocks.FirstOrDefault(refusing => refusing.Length >= Preparations.PerChunk) ?? diverged;
+        ProcessStart[][] rejectersByBlock =
+        [
+            .. from height in diverged.SelectMany(start => start.Wrong).Select(range => range.First).Distinct().Order()
+               select diverged.Where(start => start.Wrong.Any(range => range.First <= height && height <= range.Last))
+                   .ToArray(),
+        ];
+        return rejectersByBlock.FirstOrDefault(rejecters => rejecters.Length >= Preparations.PerChunk) ?? diverged;
     }
 
     public override string DescribeSymptom(RunbookRequest request) => (RepairSteps.IsRolling(request)

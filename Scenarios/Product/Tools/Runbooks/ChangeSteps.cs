@@ -4,9 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The runbook's section on an HCU that is moved or cancelled.</summary>
-/// <remarks><see cref="Upgrades.DrainChanges"/> simulates a drain's steps. The refusals are in flow-go's
-/// stop_control.go.</remarks>
+/// <summary>The runbook's section on an HCU that is moved or cancelled. In a drain, execution nodes also have a manual stop at the height, which must move too.</summary>
+/// <remarks><see cref="Upgrades.DrainChanges"/> simulates a drain's steps. The quoted error messages are from flow-go's stop_control.go.</remarks>
 internal static class ChangeSteps
 {
     public const string Question = "What if the upgrade is moved or cancelled?";
@@ -22,25 +21,28 @@ internal static class ChangeSteps
             .Except(plan.Nodes(StepKind.Revert)).Select(node => $"{node.Name} ({node.Operator})")];
         yield return new("Change the boundary", Actor.Governance,
             Invariant($"Delete it. For a move, also set the new one, at least {ByHeight.FreezeLead:N0} blocks ahead."),
-            null, "All of that is sealed. For a move, the coordinator sends a new runbook.", "Keep to the plan.");
+            Command: null, Expected: "All of that is sealed. For a move, the coordinator sends a new runbook.",
+            Otherwise: "Keep to the plan.");
         yield return new("Call off the restarts", "all operators, verification first",
             $"End {NodeScripts.Watch} and any other restart script: a restart at the old height can halt sealing. "
                 + $"If you have already upgraded a node, return it to {plan.Previous}."
                 + (early.Length > 0 ? $" If it is cancelled, also return {Words.List(early, early.Length)}." : "")
                 + $" {StopText.Condition(request.RestartRule, Role.Verification)}",
-            null, "No restart is set for the old height. After a move, set it for the new one.", "Call.");
+            Command: null, Expected: "No restart is set for the old height. After a move, set it for the new one.",
+            Otherwise: "Call.");
         if (request.Timing.Drains)
         {
-            yield return new("Move the stop",
-                Actor.Execution, "Send this only on the coordinator's word, and without a "
-                    + Invariant($"restart. If the upgrade is cancelled, NEW_HEIGHT is {Upgrades.Drain.Never.Value}."),
-                NodeScripts.StopAt("NEW_HEIGHT"), "'ok'.",
-                "After 'new stop height is later', send it with NEW_HEIGHT minus 1, and at once with NEW_HEIGHT. After "
-                    + $"'already stopped' or 'stopping commenced', restart with {plan.Previous}, without "
-                    + "--pause-execution, and send it again. Call unless that ends in 'ok'.");
+            yield return new("Move the stop", Actor.Execution,
+                "Send this only on the coordinator's word, and without a restart. "
+                    + Invariant($"If the upgrade is cancelled, NEW_HEIGHT is {Upgrades.Drain.Never.Value}."),
+                NodeScripts.StopAt("NEW_HEIGHT"), Expected: "'ok'.",
+                Otherwise: "After 'new stop height is later', send it with NEW_HEIGHT minus 1, and at once with "
+                    + $"NEW_HEIGHT. After 'already stopped' or 'stopping commenced', restart with {plan.Previous}, "
+                    + "without --pause-execution, and send it again. Call unless that ends in 'ok'.");
         }
 
-        yield return new("Collect the reports", Actor.Coordinator, "Ask the operators.", null,
-            "A report for every verification node and every execution node.", "Call each operator who is missing.");
+        yield return new("Collect the reports", Actor.Coordinator, "Ask the operators.", Command: null,
+            Expected: "A report for every verification node and every execution node.",
+            Otherwise: "Call each operator who is missing.");
     }
 }

@@ -4,9 +4,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The steps of every upgrade: the preparation, and what follows each restart.</summary>
+/// <summary>The steps of every upgrade: the preparation, and what follows each restart. A step's arguments are its name, who acts, the action, the command (or null), the expected result, and what to do otherwise.</summary>
 internal static class CommonSteps
 {
+    /// <summary>Names of steps, by which other steps refer to them.</summary>
     public const string Checking = "Check the node", WithoutKey = "Allow a start without a key";
 
     public const string Watching = "Watch sealing";
@@ -80,6 +81,7 @@ internal static class CommonSteps
             yield break;
         }
 
+        // Without a drain, an HCU relies on scripts that start the new version at the height.
         bool startsAtHeight = request is { Strategy: ByHeight, Drains: false };
         string automatic = startsAtHeight ? "" : ", and turn automatic upgrades off";
         // flow-go's units in deploy/systemd-docker use the host's network, which ignores Docker's -p.
@@ -104,8 +106,8 @@ internal static class CommonSteps
         if (request.Plan.IsDowngrade) yield return FindBackup(request.Plan);
 
         // The backup's restart may be what first opens an admin port.
-        yield return new(Watching,
-            Actor.Coordinator, $"Repeat this until the end, on {NodeScripts.Witness}. The script "
+        yield return new(Watching, Actor.Coordinator,
+            $"Repeat this until the end, on {NodeScripts.Witness}. The script "
                 + "sees no transactions, so each time also send a few of your own, through an access node on "
                 + $"{request.Inventory.To} if there is one.", NodeScripts.State,
             "HEALTHY, and those transactions are sealed.", "If STALLED, STUCK or an unsealed transaction lasts 2 min"

@@ -5,7 +5,6 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <summary>The runbook's table: a column per step of the plan, and a row per operator.</summary>
 internal static class Duties
 {
-    /// <summary>The number of header rows in the runbook's task table.</summary>
     public const int Heads = 4;
 
     public static IReadOnlyList<IReadOnlyList<string>> List(RunbookRequest request)
@@ -19,12 +18,14 @@ internal static class Duties
             [request.At is null ? "When" : "When (UTC)", .. tasks.Select(task => task.When)],
             ["Success check", .. tasks.Select(task => task.Worked)],
             .. members.SelectMany(nodes => nodes).Select(node => node.Operator).Distinct()
-                .Order(StringComparer.OrdinalIgnoreCase).Select(IReadOnlyList<string> (name) =>
-                [
-                    name,
-                    .. tasks.Zip(members, (task, nodes) => Cell(task, request.Inventory,
-                        [.. nodes.Where(node => node.Operator == name)])),
-                ]),
+                .Order(StringComparer.OrdinalIgnoreCase).Select(OperatorRow),
+        ];
+
+        IReadOnlyList<string> OperatorRow(string name) =>
+        [
+            name,
+            .. tasks.Zip(members, (task, nodes) =>
+                Cell(task, request.Inventory, [.. nodes.Where(node => node.Operator == name)])),
         ];
     }
 
@@ -35,15 +36,23 @@ internal static class Duties
     private static NodeSpec[] MembersOf(OperatorTask task, RunbookRequest request) =>
         [.. task.Step?.Nodes ?? request.Inventory.Older.Where(node => task.Roles.Contains(node.Role))];
 
-    private static string Cell(OperatorTask task, Inventory inventory, NodeSpec[] ownNodes) => string.Join("; ",
-        from role in task.Roles
-        let nodes = ownNodes.Where(node => node.Role == role).ToArray()
-        where nodes.Length > 0
-        let limit = task.Step?.Limits.FirstOrDefault(operatorLimit => operatorLimit.Nodes.Contains(nodes[0]))
-        select string.Join(", ", nodes.GroupBy(inventory.FlavourOf)
+    /// <summary>An operator's nodes in a task, by role, with any special image tag and any limit on restarts.</summary>
+    private static string Cell(OperatorTask task, Inventory inventory, NodeSpec[] ownNodes)
+    {
+        return string.Join("; ", task.Roles.Select(role => ownNodes.Where(node => node.Role == role).ToArray())
+            .Where(nodes => nodes.Length > 0).Select(DescribeRole));
+
+        string DescribeRole(NodeSpec[] nodes)
+        {
+            string names = string.Join(", ", nodes.GroupBy(inventory.FlavourOf)
                 .OrderBy(build => build.Key, StringComparer.Ordinal)
-                .Select(build => Words.Nodes(build) + (build.Key.Length == 0 ? ""
-                    : $" (tag v{task.Step?.Version ?? inventory.To}{build.Key})")))
-            + (limit is null ? ""
-                : FormattableString.Invariant($" (at most {limit.MaxOffline} offline at a time)")));
+                .Select(build => Words.Nodes(build) + TagNote(build.Key)));
+            OperatorLimit? limit = task.Step?.Limits.FirstOrDefault(candidate => candidate.Nodes.Contains(nodes[0]));
+            return limit is null ? names
+                : FormattableString.Invariant($"{names} (at most {limit.MaxOffline} offline at a time)");
+        }
+
+        string TagNote(string buildSuffix) =>
+            buildSuffix.Length == 0 ? "" : $" (tag v{task.Step?.Version ?? inventory.To}{buildSuffix})";
+    }
 }

@@ -4,7 +4,7 @@ namespace FlowSim.Scenarios.Runbooks;
 /// that is too new for a block.</summary>
 internal static class EarlyNodes
 {
-    /// <summary>The time allowed for a batch of execution nodes, unless another one waits for it.</summary>
+    /// <summary>The time allowed for a batch of execution nodes, without loading the state.</summary>
     private static readonly SimDuration Slot = SimDuration.FromSeconds(300);
 
     /// <summary>The steps, each at the latest time at which it may begin.</summary>
@@ -23,8 +23,7 @@ internal static class EarlyNodes
         })];
     }
 
-    /// <summary>Two early execution nodes can cause an execution fork, so they do not take turns. Only the two nodes
-    /// that a seal needs stay online, and the next batch allows for loading the state.</summary>
+    /// <summary>The execution nodes' batches, each with its length. Two early nodes can cause an execution fork, so all revert at once, except the two that a seal needs. A further batch waits until the previous one has loaded its state.</summary>
     private static IEnumerable<(RestartBatches, SimDuration)> Executors(RunbookRequest request)
     {
         int size = Math.Max(1, request.RestartRule.Count(Role.Execution) - 2);
@@ -34,7 +33,7 @@ internal static class EarlyNodes
             (new RestartBatches(nodes, size), index + 1 < batches.Length ? Slot + loading : Slot));
     }
 
-    /// <summary>Verification nodes revert only if there are enough of them to be a chunk's only verifiers.</summary>
+    /// <summary>The verification nodes' batches with their total length; none if too few nodes are early to be all of a chunk's verifiers.</summary>
     private static IEnumerable<(RestartBatches, SimDuration)> Verifiers(RunbookRequest request) =>
         from batches in RestartBatches.Split(Select(request, Role.Verification), request.RestartRule)
         where batches.Nodes.Count >= Preparations.PerChunk

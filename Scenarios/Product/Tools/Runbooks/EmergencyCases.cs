@@ -9,10 +9,10 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>What emergency sealing prevents in an HCU, and its price.</summary>
+/// <summary>Simulates an HCU in three cases, with and without emergency sealing, which seals results that lack approvals. That prevents some halts, but can seal an incorrect result.</summary>
 internal static class EmergencyCases
 {
-    /// <summary>The value of the switch. One node is enough, as the others accept seals without approvals.</summary>
+    /// <summary>The value of the scenario switch <c>emergency-sealing</c>. One node is enough, as the others accept its seals.</summary>
     public static readonly YamlMapping OneNode = Mapping(("role", "consensus"), ("count", 1));
 
     private const string Planned = "as-planned", EveryChunk = "every-chunk", Early = "all-early",
@@ -24,7 +24,7 @@ internal static class EmergencyCases
         (Early, "If it changes every chunk, and all execution nodes start it too early"),
     ];
 
-    /// <summary>How the runs seal, and how to find out whether the network does too.</summary>
+    /// <summary>A note on whether the runs have emergency sealing, and on how to see whether the real network has.</summary>
     public static string Note(RunbookRequest request) =>
         $"Assumed: {(request.EmergencySealing is true ? "one" : "no")} consensus node runs with "
             + $"--emergency-sealing-active, and all require approvals. If {NodeScripts.Check} shows 'seals without "
@@ -34,24 +34,25 @@ internal static class EmergencyCases
     public static IEnumerable<RunbookScenario> Rehearsals(RunbookRequest request)
     {
         if (request is not { Strategy: ByHeight, EmergencySealing: not false }) return [];
-        RunbookScenario worst =
+        RunbookScenario everyChunk =
             request.Strategy.Rehearsals(request with { ChunksAffected = StudyFormat.Everything })[0];
-        RunbookScenario[] all =
-        [
-            request.Strategy.Rehearsals(request)[0], worst,
-            worst with
-                { Upgrade = ByHeight.TooEarly(request, worst.Upgrade, request.Inventory.NodesOf(Role.Execution)) },
-        ];
+        RunbookScenario asPlanned = request.Strategy.Rehearsals(request)[0];
+        RunbookScenario allEarly = everyChunk with
+        {
+            Upgrade = ByHeight.TooEarly(request, everyChunk.Upgrade, request.Inventory.NodesOf(Role.Execution)),
+        };
         // The extreme cases get one run each, as unsealed blocks are slow to simulate.
-        all = [.. all.Zip(Cases, (scenario, named) =>
+        RunbookScenario[] cases = [.. Cases.Zip([asPlanned, everyChunk, allEarly], (named, scenario) =>
             scenario with { Name = named.Name, If = named.If, Seed = named.Name is Planned ? null : 1 })];
-        return all.Skip(1).Concat(all.Where(_ => request.EmergencySealing is null).Select(scenario =>
-            scenario with
-            {
-                Name = scenario.Name + EmergencySuffix,
-                If = $"{scenario.If}, with emergency sealing",
-                HasEmergencySealing = true
-            }));
+        // The plan itself is simulated anyway. If the network's setting is unknown, simulate both.
+        IEnumerable<RunbookScenario> extremeCases = cases.Skip(1);
+        if (request.EmergencySealing is true) return extremeCases;
+        return extremeCases.Concat(cases.Select(scenario => scenario with
+        {
+            Name = scenario.Name + EmergencySuffix,
+            If = $"{scenario.If}, with emergency sealing",
+            HasEmergencySealing = true,
+        }));
     }
 
     /// <summary>The runbook's section; empty without runs.</summary>

@@ -30,10 +30,15 @@ internal sealed record EpochAhead(DateTime DkgStart, DateTime DkgEnd, DateTime E
     {
         DateTime runEnd = begin.AddSeconds(length.TotalSeconds);
         ulong ViewsTo(DateTime time) => lengths.ViewsIn((long)(time - begin).TotalSeconds);
-        if (IsFallback) return Ends <= begin || Ends >= runEnd ? null
-            : Yaml.Mapping(("view", 0), ("final-view", ViewsTo(Ends) + lengths.SafetyThreshold), ("phase", "fallback"));
-        return DkgStart <= begin.AddMinutes(1) || DkgStart >= runEnd ? null
-            : Yaml.Mapping(("view", 0), ("final-view", ViewsTo(Ends)), ("staking-ends", ViewsTo(DkgStart)));
+        if (IsFallback)
+        {
+            if (Ends <= begin || Ends >= runEnd) return null;
+            return Yaml.Mapping(
+                ("view", 0), ("final-view", ViewsTo(Ends) + lengths.SafetyThreshold), ("phase", "fallback"));
+        }
+
+        if (DkgStart <= begin.AddMinutes(1) || DkgStart >= runEnd) return null;
+        return Yaml.Mapping(("view", 0), ("final-view", ViewsTo(Ends)), ("staking-ends", ViewsTo(DkgStart)));
     }
 
     /// <summary>This epoch and its successors, as long as their DKG starts before the given time.</summary>
@@ -89,6 +94,7 @@ internal sealed record EpochAhead(DateTime DkgStart, DateTime DkgEnd, DateTime E
         return At(time, SavedState.Of(snapshot), EpochLengths.Of(builtIn)!) with { Notes = notes };
     }
 
+    /// <summary>The epoch that contains the time: the saved one, its successor, or a later one by extrapolation. In EFM, it ends with the first extension after that time.</summary>
     private static EpochAhead Of(DateTime time, SavedState saved, EpochLengths lengths)
     {
         // Widen flow-go's default view duration limits to include the target view time, assuming that the network's

@@ -5,67 +5,63 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>Builds the page behind a runbook's verdict: the simulation's results and assumptions.</summary>
 /// <param name="outcomes">The outcomes of the plan, and then of its variants.</param>
-/// <param name="trials">The outcomes of all scenarios by name, which for a recovery trial is its cause's.</param>
+/// <param name="trials">The outcomes of all scenarios. A scenario that tries a repair has the name of its cause.</param>
 internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes,
     IReadOnlyDictionary<string, RunbookResult> trials)
 {
     public const string Page = "brief-evidence";
 
-    public Sheet Make() => new($"{BriefSheet.TitleOf(request)}: the evidence", new BriefVerdict(request, outcomes).Text,
-    [
-        .. new RunSections(request, outcomes).All, .. request.HasNodeSteps ? [Repairs()] : (SheetPart[])[],
-        .. EmergencyCases.Part(request, trials),
-        .. request is { Comparison: { } compared, Chosen: null } ? [compared.Part] : (SheetPart[])[],
-    ], Assumptions());
-
-    private SheetPart Repairs() => new("Do the runbook's repairs work?", "")
+    public Sheet Make()
     {
-        Table =
-        [
-            ["Symptom", "Seen in the simulation"],
-            .. FailureCause.FindAll(request, outcomes)
-                .Select(failureCause => failureCause.Row(request, trials.GetValueOrDefault(failureCause.Cause.Name))),
-            [
-                "Anything else",
-                FailureCause.Unexplained(outcomes) is > 0 and var runs ? $"In {Words.Count(runs, "run")}."
-                    : "In no run.",
-            ],
-        ],
-        IsSimulated = true,
-    };
+        string verdict = new BriefVerdict(request, outcomes).Text;
+        List<SheetPart> sections = [.. new RunSections(request, outcomes).All];
+        if (request.HasNodeSteps) sections.Add(Repairs());
+        sections.AddRange(EmergencyCases.Part(request, trials));
+        if (request is { Comparison: { } compared, Chosen: null }) sections.Add(compared.Part);
+        return new Sheet($"{BriefSheet.TitleOf(request)}: the evidence", verdict, sections, [.. Assumptions()]);
+    }
 
-    private string[] Assumptions() =>
-    [
-        $"Simulated with {Build.Name} and the profile {request.Profile}: {Words.Count(outcomes[0].Runs.Count, "run")} "
-            + $"of the plan, and {request.SeedsPerVariant} of each variant. Node list: "
-            + $"{Path.GetFileName(request.Inventory.File)}.",
-        .. TimeNotes(),
-        .. request.HasProfileDkgLength ? (string[])[] :
-        [
-            "The DKG and the epoch switchover are not simulated: the snapshot's DKG duration differs from that of "
-                + $"the profile {request.Profile}.",
-        ],
-        .. request.Plan.Nodes(StepKind.Revert).Any() ? (string[])
-        [
-            "Assumed: nodes that were upgraded too early revert "
+    private SheetPart Repairs()
+    {
+        IReadOnlyList<string>[] rows = [.. FailureCause.FindAll(request, outcomes)
+            .Select(failure => failure.Row(request, trials.GetValueOrDefault(failure.Cause.Name)))];
+        int unexplained = FailureCause.Unexplained(outcomes);
+        string[] lastRow = ["Anything else", unexplained > 0 ? $"In {Words.Count(unexplained, "run")}." : "In no run."];
+        return new SheetPart("Do the runbook's repairs work?", "")
+        {
+            Table = [["Symptom", "Seen in the simulation"], .. rows, lastRow],
+            IsSimulated = true,
+        };
+    }
+
+    private IEnumerable<string> Assumptions()
+    {
+        yield return $"Simulated with {Build.Name} and the profile {request.Profile}: "
+            + $"{Words.Count(outcomes[0].Runs.Count, "run")} of the plan, and {request.SeedsPerVariant} of each "
+            + $"variant. Node list: {Path.GetFileName(request.Inventory.File)}.";
+        foreach (string note in TimeNotes()) yield return note;
+        if (!request.HasProfileDkgLength)
+            yield return "The DKG and the epoch switchover are not simulated: the snapshot's DKG duration differs from "
+                + $"that of the profile {request.Profile}.";
+        if (request.Plan.Nodes(StepKind.Revert).Any())
+            yield return "Assumed: nodes that were upgraded too early revert "
                 + (request.Timing.Drains ? "minutes before the height" : "at the latest time in the table")
-                + ", and have not diverged by then.",
-        ] : [],
-        .. request.Strategy.Assumed,
-        .. request.Strategy is ByHeight ? (string[])
-        [
-            AssumedShare(request),
-            $"Assumed: {request.TransactionRate} transactions per second. A higher load makes more chunks, and so "
-                + "more halts.",
-        ] : [],
-        EmergencyCases.Note(request),
-        "Backups are not simulated. In a simulated repair, all consensus nodes clear the fork together; restarting "
-            + "them in batches takes longer.",
-        .. request is { Strategy: ByHeight, Chosen.Name: var chosen }
-            ? [$"The procedure '{chosen}' was set with --procedure, and not compared with others."]
-            : (string[])[],
-        .. request.Comparison is { } compared ? [compared.Assumptions] : (string[])[],
-    ];
+                + ", and have not diverged by then.";
+        foreach (string assumption in request.Strategy.Assumed) yield return assumption;
+        if (request.Strategy is ByHeight)
+        {
+            yield return AssumedShare(request);
+            yield return $"Assumed: {request.TransactionRate} transactions per second. A higher load makes more "
+                + "chunks, and so more halts.";
+        }
+
+        yield return EmergencyCases.Note(request);
+        yield return "Backups are not simulated. In a simulated repair, all consensus nodes clear the fork together; "
+            + "restarting them in batches takes longer.";
+        if (request is { Strategy: ByHeight, Chosen.Name: var chosen })
+            yield return $"The procedure '{chosen}' was set with --procedure, and not compared with others.";
+        if (request.Comparison is { } compared) yield return compared.Assumptions;
+    }
 
     public static string AssumedShare(RunbookRequest request) =>
         request.Replay is { } measured ? $"{measured} Simulated: {request.Change}."
@@ -94,7 +90,7 @@ internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<Runboo
         if (NodeByNode.TimesOf(request) is not { } times) yield break;
         yield return FormattableString.Invariant($"Assumed: {times.ChunksPerSecond:0.#} chunks per second, from ")
             + $"{request.TransactionRate} transactions per second and one cluster. A block has one chunk per "
-            + $"collection, " + "and one more. With half as many chunks, soak twice as long.";
+            + "collection, and one more. With half as many chunks, soak twice as long.";
         if (request.Strategy is ByProtocolVersion) yield break;
         yield return "The runs with a bug end with the third turn, so their delays cover only a part of the plan.";
     }

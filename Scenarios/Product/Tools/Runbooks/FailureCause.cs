@@ -9,7 +9,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>A cause of failure, with the runs in which it halted the network or made a node diverge.</summary>
-/// <param name="Affected">The affected runs, each with its rehearsal.</param>
+/// <param name="Affected">The affected runs, each with its scenario.</param>
 internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario Rehearsal, Measurement Run)> Affected)
 {
     /// <summary>
@@ -39,13 +39,15 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
 
     /// <summary>A scenario that repeats the first affected run, with operators following the runbook; null if there is
     /// none.</summary>
-    public RunbookScenario? Trial(RunbookRequest request) => FindScenarioToRepeat(request) is { } scenario
-        ? scenario.Variant(Cause.Name,
-            (scenario.If.Length == 0 ? "If" : $"{scenario.If}, and") + " operators follow the recovery steps",
-            scenario.Upgrade.With(RunbookFormat.Key,
-                Yaml.Mapping(("diagnosis", RunbookScenario.Text(Diagnosis)), ("fix-after", "0s"),
-                    ("seal-without-approvals", Cause is RefusingVerifiers && RepairSteps.OffersEmergency(request)))))
-        : null;
+    public RunbookScenario? Trial(RunbookRequest request)
+    {
+        if (FindScenarioToRepeat(request) is not { } scenario) return null;
+        string opening = scenario.If.Length == 0 ? "If" : $"{scenario.If}, and";
+        YamlMapping recovery = Yaml.Mapping(("diagnosis", RunbookScenario.Text(Diagnosis)), ("fix-after", "0s"),
+            ("seal-without-approvals", Cause is RefusingVerifiers && RepairSteps.OffersEmergency(request)));
+        return scenario.Variant(Cause.Name, $"{opening} operators follow the recovery steps",
+            scenario.Upgrade.With(RunbookFormat.Key, recovery));
+    }
 
     /// <summary>A table row: the symptom, and what the simulation showed of it and its remedy.</summary>
     /// <param name="trial">The outcome of the recovery trial; null if there was none.</param>
@@ -61,15 +63,15 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
         return DivergedNode.Only.FindResponsible(run).Count > 0 ? DivergedNode.Only : null;
     }
 
-    /// <remarks>Users select <c>faulty-version</c> by name, so a rolling plan has it even if its bug never struck.
-    /// </remarks>
+    /// <summary>The scenario and seed of the first affected run.</summary>
+    /// <remarks>Users select <c>faulty-version</c> by name, so a rolling plan has it even if its bug never struck.</remarks>
     private RunbookScenario? FindScenarioToRepeat(RunbookRequest request)
     {
         if (Affected is [var (scenario, run), ..]) return scenario with { Seed = run.Key.Seed };
         if (Cause is not FaultyVersion || request.Strategy is not NodeByNode) return null;
-        return request.Strategy.Rehearsals(request)
-            .First(candidate => candidate.Name is NodeByNode.Bug) with
-        { Seed = 1 };
+        RunbookScenario withBug =
+            request.Strategy.Rehearsals(request).First(candidate => candidate.Name is NodeByNode.Bug);
+        return withBug with { Seed = 1 };
     }
 
     /// <summary>Describes the runs in which this cause occurred.</summary>
@@ -91,8 +93,8 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     {
         if (trial is not { Runs: [var trialRun] }) return "";
         string harm = Harm.IncorrectSeal.IsIn(trialRun) ? " An incorrect result was sealed." : "";
-        if (RunbookResult.IsStuck(trialRun)
-            || trialRun[RecoveryMetrics.Outages.Name] + trialRun[RecoveryMetrics.RepairedNodes.Name] != 0)
+        bool wasRepaired = trialRun[RecoveryMetrics.Outages.Name] + trialRun[RecoveryMetrics.RepairedNodes.Name] != 0;
+        if (wasRepaired || RunbookResult.IsStuck(trialRun))
         {
             string fix = Cause is FaultyVersion ? " and no wait for the fix" : "";
             return $"With the repair after a diagnosis of {Words.Time(Diagnosis)}{fix}, {DescribeEnding(trial)}"
@@ -107,16 +109,21 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
             : $"No alert led to the repair.{harm}";
     }
 
-    private static string DescribeEnding(RunbookResult trial) => trial.Runs[0] switch
+    private static string DescribeEnding(RunbookResult trial)
     {
-        var run when RunbookResult.IsStuck(run) => "the network did not recover.",
-        var run when run[RecoveryMetrics.Sporks.Name] > 0 => "the network needed a spork.",
-        var run when run[RecoveryMetrics.Outages.Name] > 0 => $"sealing was down for {DescribeDowntime(trial)}"
-            + (EmergencyCases.Unverified(trial) is > 0 and var blocks
-                ? $", and {Words.Count(blocks, "block")} went unverified." : "."),
-        var run when run[DivergenceMetrics.NotBack.Name] > 0 => "a node did not recover.",
-        _ => "all nodes recovered without a halt.",
-    };
+        Measurement run = trial.Runs[0];
+        if (RunbookResult.IsStuck(run)) return "the network did not recover.";
+        if (run[RecoveryMetrics.Sporks.Name] > 0) return "the network needed a spork.";
+        if (run[RecoveryMetrics.Outages.Name] > 0)
+        {
+            int unverified = EmergencyCases.Unverified(trial);
+            return $"sealing was down for {DescribeDowntime(trial)}"
+                + (unverified > 0 ? $", and {Words.Count(unverified, "block")} went unverified." : ".");
+        }
+
+        if (run[DivergenceMetrics.NotBack.Name] > 0) return "a node did not recover.";
+        return "all nodes recovered without a halt.";
+    }
 
     private static string DescribeReload(RunbookRequest request, Measurement trialRun)
     {

@@ -19,9 +19,18 @@ internal sealed class FirstAnswer(RunbookResult planned, bool isStop, string? pr
     private readonly double[] pauses = [.. planned.Pauses.Order()];
 
     /// <summary>The answer to "Will the network halt?", conclusion first.</summary>
-    public string Text => string.Join(' ', ((string[])[predictedFailure ?? DescribeVerdict(), DescribeStalls(),
-            DescribeHalts(), DescribeSealingHalts(), DescribeNoStall()])
-        .Where(sentence => sentence.Length > 0));
+    public string Text
+    {
+        get
+        {
+            string[] sentences =
+            [
+                predictedFailure ?? DescribeVerdict(), DescribeStalls(), DescribeHalts(), DescribeSealingHalts(),
+                DescribeNoStall(),
+            ];
+            return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
+        }
+    }
 
     /// <summary>The condition under which the answer is no.</summary>
     internal string Condition { get; init; } = AsPlanned;
@@ -39,21 +48,22 @@ internal sealed class FirstAnswer(RunbookResult planned, bool isStop, string? pr
         return $"Yes, as planned: no new blocks for about {usual}{spread}.";
     }
 
-    private string DescribeStop() => planned.Stuck > 0 ? Unplanned
-        : Downtime(pauses) ?? "Yes, as planned.";
+    private string DescribeVerdict()
+    {
+        if (isStop) return planned.Stuck > 0 ? Unplanned : Downtime(pauses) ?? "Yes, as planned.";
+        if (planned.Halted > 0) return "Possibly, and without recovering.";
+        if (planned.Unsealed > 0) return "Finalization stays live, but sealing may halt.";
+        if (Outages == runCount) return "It stalls, but resumes.";
+        return Outages > 0 ? "It may stall, but resumes." : $"No, {Condition}.";
+    }
 
-    private string DescribeVerdict() =>
-        isStop ? DescribeStop()
-        : planned.Halted > 0 ? "Possibly, and without recovering."
-        : planned.Unsealed > 0 ? "Finalization stays live, but sealing may halt."
-        : Outages == runCount ? "It stalls, but resumes."
-        : Outages > 0 ? "It may stall, but resumes."
-        : $"No, {Condition}.";
-
-    private string DescribeStalls() => pauses.Length == 0 || isStop ? ""
-        : pauses.Length == runCount
+    private string DescribeStalls()
+    {
+        if (pauses.Length == 0 || isStop) return "";
+        return pauses.Length == runCount
             ? $"Finalization stalls for {Words.Time(Median.Compute(pauses, "s")!.Value)} (median), then resumes."
-            : $"{InRuns(pauses.Length)} finalization stalled for up to {Words.Time(pauses[^1])}, then resumed.";
+            : $"{InRuns(pauses.Length)} finalization stalled for up to {Words.Time(pauses.Max())}, then resumed.";
+    }
 
     private string DescribeHalts() => planned.Halted == 0 ? ""
         : $"{InRuns(planned.Halted)} finalization halted and had not resumed by the end.";

@@ -143,7 +143,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     /// Whether a version behaves like the target version. Newer versions do, unless this is a downgrade.
     /// </summary>
     public bool IsLikeTarget(SemanticVersion version) =>
-        version.CompareTo(Inventory.To) is var order && (order == 0 || (order > 0 && !IsDowngrade));
+        IsDowngrade ? version.CompareTo(Inventory.To) == 0 : version.CompareTo(Inventory.To) >= 0;
 
     /// <summary>
     /// The plan's restart and revert steps as rollouts. The upgrade strategy performs the other steps.
@@ -164,16 +164,24 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
         // In a rolling upgrade, a failed check stops all roles.
         RolloutGate? gate = IsDowngrade || Boundary is not null ? null : RolloutGate.Exit;
         IEnumerable<PlannedRollout> inBatches =
-            from role in step.Batches
-            let present = role with { Nodes = [.. role.Nodes.Intersect(nodes)] }
+            from batches in step.Batches
+            let present = batches with { Nodes = [.. batches.Nodes.Intersect(nodes)] }
             where present.Count > 0
-            select present.Applied(Rollout([.. present.Nodes], null) with { Gate = gate }, Downtime);
-        IEnumerable<NodeSpec> unlimited = nodes.Except(step.Limits.SelectMany(limit => limit.Nodes))
-            .Except(step.Batches.SelectMany(role => role.Nodes));
-        return inBatches.Concat(step.Roles
-            .Select(role => (Nodes: unlimited.Where(node => node.Role == role), Limit: (long?)null))
-            .Concat(step.Limits.Select(limit => (Nodes: limit.Nodes.Intersect(nodes), Limit: (long?)ShareOf(limit))))
-            .Where(group => group.Nodes.Any()).Select(group => Rollout([.. group.Nodes], group.Limit)));
+            select present.Applied(Rollout([.. present.Nodes], limit: null) with { Gate = gate }, Downtime);
+        NodeSpec[] unlimited = [.. nodes.Except(step.Limits.SelectMany(limit => limit.Nodes))
+            .Except(step.Batches.SelectMany(batches => batches.Nodes))];
+        IEnumerable<PlannedRollout> atRandomTimes =
+            from role in step.Roles
+            let ofRole = Array.FindAll(unlimited, node => node.Role == role)
+            where ofRole.Length > 0
+            select Rollout(ofRole, limit: null);
+        IEnumerable<PlannedRollout> limitedByOperator =
+            from limit in step.Limits
+            let share = ShareOf(limit)
+            let ofOperator = limit.Nodes.Intersect(nodes).ToArray()
+            where ofOperator.Length > 0
+            select Rollout(ofOperator, share);
+        return inBatches.Concat(atRandomTimes).Concat(limitedByOperator);
 
         PlannedRollout Rollout(NodeSpec[] selectedNodes, long? limit) =>
             new(RunbookScenario.ImageOf(step.Version), SelectorOf(selectedNodes),

@@ -5,10 +5,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>How often an HCU halts sealing if operators follow the plan.</summary>
-/// <param name="Change">What the release changes; null for nothing.</param>
+/// <summary>How often an HCU halts sealing if operators follow the plan. There are two sources: the halts in the plan's own runs, and a more precise estimate from runs of a reduced network. That one counts critical chunks, which would halt sealing if the release changed them.</summary>
+/// <param name="Change">What the release changes, such as "1 % of chunks"; null for nothing.</param>
 /// <param name="WithAllNodes">The plan's halt rate on the whole node list.</param>
-/// <param name="Compared">The procedure's runs on a reduced network; null without them.</param>
+/// <param name="Compared">The runs of the reduced network; null without them.</param>
 internal sealed record HaltRisk(string? Change, Frequency WithAllNodes, ProcedureComparison? Compared)
 {
     /// <summary>An upper bound above this says only that there were few runs.</summary>
@@ -29,6 +29,7 @@ internal sealed record HaltRisk(string? Change, Frequency WithAllNodes, Procedur
 
     private bool IsHarmless => Change is null && WithAllNodes.Events == 0;
 
+    /// <summary>The best procedure's runs on a healthy network, which is the first condition.</summary>
     private ProcedureRuns? Healthy => Compared?.RunsWith(Compared.Best)[0];
 
     private bool HasNoSignOfHalts => WithAllNodes.Events == 0 && Healthy?.Critical == 0;
@@ -40,8 +41,7 @@ internal sealed record HaltRisk(string? Change, Frequency WithAllNodes, Procedur
         _ => "It can.",
     };
 
-    /// <summary>The risk to report, and its source. It is estimated from critical chunks, which are those that would
-    /// halt sealing if the release changed them.</summary>
+    /// <summary>The risk to report, and its source in words.</summary>
     /// <remarks>If the runs with all nodes halt significantly more often, the reduced network misses a cause, so their
     /// rate is used. Without an estimate, it is the higher of the two halt rates, or on a tie that of more
     /// runs.</remarks>
@@ -53,16 +53,19 @@ internal sealed record HaltRisk(string? Change, Frequency WithAllNodes, Procedur
             if (Healthy is not { } healthy) return direct;
             Estimate risk = healthy.Risk(Compared!.Share);
             string runs = Words.Count(healthy.Runs.Count, "run");
-            return healthy.Critical switch
+            if (HasNoSignOfHalts) return (risk, $"no chunk in {runs} could have halted sealing");
+            if (healthy.Critical is { } critical)
             {
-                0 when HasNoSignOfHalts => (risk, $"no chunk in {runs} could have halted sealing"),
-                > 0 and var critical when WithAllNodes.Rate!.Low <= risk.High =>
-                    (risk, Invariant($"estimated from a mean of {critical:0.##} critical chunks in {runs}")),
-                null when (risk.Value, healthy.Runs.Count)
-                    .CompareTo((WithAllNodes.Rate!.Value, WithAllNodes.Total)) > 0 =>
-                    (risk, Runs(healthy.Halts)),
-                _ => direct,
-            };
+                bool isConsistent = critical > 0 && WithAllNodes.Rate!.Low <= risk.High;
+                return isConsistent
+                    ? (risk, Invariant($"estimated from a mean of {critical:0.##} critical chunks in {runs}"))
+                    : direct;
+            }
+
+            double directRate = WithAllNodes.Rate!.Value;
+            bool prefersReduced =
+                risk.Value > directRate || (risk.Value == directRate && healthy.Runs.Count > WithAllNodes.Total);
+            return prefersReduced ? (risk, Runs(healthy.Halts)) : direct;
         }
     }
 
@@ -84,11 +87,14 @@ internal sealed record HaltRisk(string? Change, Frequency WithAllNodes, Procedur
         : $"That many runs rule out only a risk above {Share(risk.High)} (95 % bound)";
 
     /// <summary>A sentence on the condition with the highest risk; empty if none raises it.</summary>
-    private string WorstCase() => Compared?.RunsWith(Compared.Best).MaxBy(cell => cell.Risk(Compared.Share).Value)
-        is { Stress: var stress } worst && stress != StressCondition.Healthy
-        ? $" If {stress.Heading.ToLowerInvariant()}, sealing halts in "
-            + (worst.IsEstimated ? $"about {Share(worst.Risk(Compared.Share).Value)}." : $"{Runs(worst.Halts)}.")
-        : "";
+    private string WorstCase()
+    {
+        if (Compared is null) return "";
+        ProcedureRuns? worst = Compared.RunsWith(Compared.Best).MaxBy(runs => runs.Risk(Compared.Share).Value);
+        if (worst is null || worst.Stress == StressCondition.Healthy) return "";
+        string rate = worst.IsEstimated ? $"about {Share(worst.Risk(Compared.Share).Value)}" : Runs(worst.Halts);
+        return $" If {worst.Stress.Heading.ToLowerInvariant()}, sealing halts in {rate}.";
+    }
 
     /// <summary>Formats a halt count: <c>3 of 30 runs</c>.</summary>
     public static string Runs(Frequency halts) => Invariant($"{halts.Events} of {Words.Count(halts.Total, "run")}");
@@ -96,8 +102,11 @@ internal sealed record HaltRisk(string? Change, Frequency WithAllNodes, Procedur
     /// <summary>
     /// Formats a percentage, with two significant digits below 10 % so that a small risk does not read as none.
     /// </summary>
-    public static string Share(double share) => share is > 0 and < 0.0995
-        ? $"{(100 * share).ToString(Invariant($"F{-(int)Math.Floor(Math.Log10(100.5 * share)) + 1}"),
-            CultureInfo.InvariantCulture)} %"
-        : Invariant($"{100 * share:0} %");
+    public static string Share(double share)
+    {
+        if (share is not (> 0 and < 0.0995)) return Invariant($"{100 * share:0} %");
+        // 100.5 instead of 100 allows for a share that rounds up to the next power of ten.
+        int decimals = 1 - (int)Math.Floor(Math.Log10(100.5 * share));
+        return $"{(100 * share).ToString(Invariant($"F{decimals}"), CultureInfo.InvariantCulture)} %";
+    }
 }

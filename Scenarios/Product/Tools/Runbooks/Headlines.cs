@@ -8,13 +8,12 @@ internal static class Headlines
 {
     public const string Downtime = "Expected downtime", Bug = "Risk of incorrect seals";
 
-    /// <summary>What a drain costs if the release has a bug (Library/Studies/bug-plans.yaml). Every page that
-    /// prescribes a drain includes this text.</summary>
+    /// <summary>What a drain (execution nodes wait at the height while verifiers upgrade) costs if the release has a bug (Library/Studies/bug-plans.yaml). Every page that prescribes a drain includes this text.</summary>
     public const string DrainTrade = "If the release has a bug that verifiers share, incorrect results are sealed for "
         + "good, without an alarm, because a drain leaves no old verifier to reject them. Flow's guide halts in some "
         + "of these cases instead. So first replay sealed blocks with the release, and explain every mismatch.";
 
-    /// <summary>How long sealing is delayed under each of the operators' choices.</summary>
+    /// <summary>How long sealing is delayed as planned, and in each variant that stands for a choice of the operators, such as restarting by script.</summary>
     /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first.</param>
     /// <param name="halts">The probability of a halt; 0 if there is no estimate.</param>
     public static string DowntimeOf(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes, double halts)
@@ -23,10 +22,11 @@ internal static class Headlines
             return $"Compressed runs give no median. Longest stall of sealing: {outcomes[0].LongestSealingStall}.";
         string[] delays = [.. outcomes.Where((result, i) => i == 0 || result.Scenario.Choice.Length > 0).Select(Delay)];
         double added = halts * ProcedureStudy.Outage.TotalSeconds;
-        return $"Sealing is delayed {string.Join("; ", delays)} (median{(delays.Length > 1 ? "s" : "")})."
-            + (request.Strategy is ByHeight ? $" {Expiry(request)}" : "")
-            + (halts == 0 ? "" : $" A halt is assumed to last {Words.Time(ProcedureStudy.Outage)}, which at this risk "
-                + $"is {(added < 1 ? "less than 1 s" : Words.Time(added))} per upgrade.");
+        string text = $"Sealing is delayed {string.Join("; ", delays)} (median{(delays.Length > 1 ? "s" : "")}).";
+        if (request.Strategy is ByHeight) text += $" {Expiry(request)}";
+        if (halts == 0) return text;
+        return $"{text} A halt is assumed to last {Words.Time(ProcedureStudy.Outage)}, which at this risk is "
+            + $"{(added < 1 ? "less than 1 s" : Words.Time(added))} per upgrade.";
 
         string Delay(RunbookResult outcome) => $"for {outcome.MedianText(DivergenceMetrics.SealingNormalAfter)}"
             + (outcome.Scenario.Choice is [var first, .. var rest] ? $" {char.ToLowerInvariant(first)}{rest}" : "");
@@ -52,8 +52,9 @@ internal static class Headlines
             ([.. kept.Except(comparing)], "no upgrade needed"),
             ([.. ahead.Except(reverting).Except(kept)], "follow the table all the same"),
         ];
-        yield return ($"Already on {inventory.To}{(inventory.Newer.Count > 0 ? " or newer" : "")}", string.Join(' ',
-            groups.Where(group => group.Nodes.Length > 0).Select(group =>
-                $"{Words.List([.. group.Nodes.Select(node => $"{node.Name} ({node.Operator})")])}: {group.Action}.")));
+        IEnumerable<string> sentences = groups.Where(group => group.Nodes.Length > 0).Select(group =>
+            $"{Words.List([.. group.Nodes.Select(node => $"{node.Name} ({node.Operator})")])}: {group.Action}.");
+        string orNewer = inventory.Newer.Count > 0 ? " or newer" : "";
+        yield return ($"Already on {inventory.To}{orNewer}", string.Join(' ', sentences));
     }
 }

@@ -68,7 +68,7 @@ internal sealed record Inventory(
         Nodes.Where((_, i) => Versions[i].CompareTo(version) == 0);
 
     /// <summary>Reads a node list.</summary>
-    /// <param name="from">The version or image of the nodes that the list gives none; null for none.</param>
+    /// <param name="from">The version or image of nodes for which the list gives none (<c>--from</c>), or null.</param>
     internal static Inventory Read(string path, string to, RttMatrix? regions = null, string? from = null)
     {
         if (from is not null && NodeImage.Parse(from).Version is null)
@@ -106,6 +106,12 @@ internal sealed record Inventory(
             Flavours = nodes.Zip(images).Where(entry => entry.Second.Flavour.Length > 0)
                 .ToDictionary(entry => entry.First.Name, entry => entry.Second.Flavour),
         };
+        inventory.RequireEnoughNodes(start);
+        return inventory;
+    }
+
+    private void RequireEnoughNodes(SourcePosition start)
+    {
         foreach ((Role role, int min, string why) in (ReadOnlySpan<(Role, int, string)>)
             [
                 (Role.Consensus, 1, "to build blocks"), (Role.Collection, 1, "to collect transactions"),
@@ -113,15 +119,13 @@ internal sealed record Inventory(
                 (Role.Access, 1, "to serve clients"),
             ])
         {
-            int count = inventory.NodesOf(role).Count(node => node.Weight > 0);
-            if (count < min)
-                throw start.Error(FormattableString.Invariant($"a network needs at least {min} ")
-                    + $"{NodesFormat.NameOf(role)} node{(min == 1 ? "" : "s")} {why}; "
-                    + FormattableString.Invariant($"the list has {count}")
-                    + (count < inventory.NodesOf(role).Count() ? " with a weight above 0" : ""));
+            int count = NodesOf(role).Count(node => node.Weight > 0);
+            if (count >= min) continue;
+            string nodes = $"{NodesFormat.NameOf(role)} node{(min == 1 ? "" : "s")}";
+            string weightNote = count < NodesOf(role).Count() ? " with a weight above 0" : "";
+            throw start.Error(FormattableString.Invariant(
+                $"a network needs at least {min} {nodes} {why}; the list has {count}{weightNote}"));
         }
-
-        return inventory;
     }
 
     /// <summary>
@@ -146,8 +150,7 @@ internal sealed record Inventory(
             if (known is not null && known.Version!.CompareTo(image.Version) != 0)
                 throw cell.At.Error($"this image digest is tagged {image.Version} here and {known.Version} elsewhere; "
                     + "the digest decides what runs, so correct one of the tags");
-            // Reject dates and times from spreadsheets: read as a version such as 49.0.0, they turn an upgrade into a
-            // downgrade.
+            // Reject a number with a leading zero in its second or third part, such as 49.00.00. That is a spreadsheet's date or time, and as version 49.0.0 it would turn an upgrade into a downgrade.
             if (Regex.IsMatch(cell.Text.Trim(), @"\A0?[1-9][0-9]*\.(0[0-9]\.[0-9]+|[0-9]+\.0[0-9])\z"))
                 throw cell.At.Error($"'{cell.Text}' looks like a date or time made by a spreadsheet; format the column "
                     + "as text, or write versions with a 'v', as in v0.49.0");

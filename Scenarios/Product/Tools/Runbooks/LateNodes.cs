@@ -16,7 +16,7 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
     /// </summary>
     public const string MaySet = "May governance set the view today?";
 
-    /// <summary>How long the network must stay live with outdated nodes, in seconds.</summary>
+    /// <summary>How long the network must stay live with outdated nodes.</summary>
     private const double Day = 86_400;
 
     /// <summary>The tolerated probability that the random cluster assignment stalls a cluster.</summary>
@@ -32,28 +32,24 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
     /// The runbook's section on how many nodes may be outdated. If the strategy has a deadline, the section also says
     /// whether governance may set the activation view.
     /// </summary>
-    public SheetPart Part => new(request.Strategy.HasDeadline
-        ? MaySet
-        : "How many nodes may miss the upgrade?", request.Strategy.HasDeadline ? Verdict : "")
+    public SheetPart Part
     {
-        Table =
-        [
-            [
-                "Role", "Nodes", .. request.Strategy.HasDeadline ? (string[])["Outdated today"] : [],
-                "May be outdated", "With one more",
-            ],
-            .. Roles.Select(role => (string[])
+        get
+        {
+            bool hasDeadline = request.Strategy.HasDeadline;
+            SheetPart section = hasDeadline ? new(MaySet, Verdict) : new("How many nodes may miss the upgrade?", "");
+            string[] headings = ["Role", "Nodes", .. IfDeadline("Outdated today"), "May be outdated", "With one more"];
+            return section with { Table = [headings, .. Roles.Select(Row)] };
+
+            string[] Row(Role role) =>
             [
                 Name(role), FormatCount(role, [.. NodesOf(role)]),
-                .. request.Strategy.HasDeadline ? (string[])[FormatCount(role, OutdatedNodes(role))] : [],
-                IsWeighed(role)
-                    ? FormattableString.Invariant($"a weight of {rule.AbsentWeight(role)}")
-                        + (role == Role.Consensus ? $", and {Words.Count(SpareKeyShares, "node")} at most" : "")
-                    : Number(Permitted(role)),
-                DescribeOneMore(role),
-            ]),
-        ],
-    };
+                .. IfDeadline(FormatCount(role, OutdatedNodes(role))), DescribeLimit(role), DescribeOneMore(role),
+            ];
+
+            string[] IfDeadline(string cell) => hasDeadline ? [cell] : [];
+        }
+    }
 
     /// <summary>Whether governance may set the activation view, given the nodes' current versions.</summary>
     public string Verdict
@@ -106,6 +102,13 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
         ? Preparations.PerChunk - 1
         : MayBeLate(role);
 
+    private string DescribeLimit(Role role)
+    {
+        if (!IsWeighed(role)) return Number(Permitted(role));
+        return FormattableString.Invariant($"a weight of {rule.AbsentWeight(role)}")
+            + (role == Role.Consensus ? $", and {Words.Count(SpareKeyShares, "node")} at most" : "");
+    }
+
     private string DescribeOneMore(Role role)
     {
         int total = NodesOf(role).Count();
@@ -138,8 +141,13 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
         [.. NodesOf(role).Except(inventory.On(inventory.To))];
 
     /// <summary>How many more nodes must upgrade.</summary>
-    private int ExcessNodes(Role role) => OutdatedNodes(role).Length - (!IsWeighed(role) ? MayBeLate(role)
-        : role == Role.Consensus ? SpareKeyShares : NodesOf(role).Count());
+    private int ExcessNodes(Role role)
+    {
+        int outdated = OutdatedNodes(role).Length;
+        if (!IsWeighed(role)) return outdated - MayBeLate(role);
+        // Under a limit by weight, only the random beacon also limits the number of nodes.
+        return outdated - (role == Role.Consensus ? SpareKeyShares : NodesOf(role).Count());
+    }
 
     /// <summary>How much more weight must upgrade; 0 if the limit is a node count.</summary>
     private long ExcessWeight(Role role) =>
@@ -150,12 +158,13 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
     private int SpareKeyShares =>
         NodesOf(Role.Consensus).Count() - Quorum.BeaconShares(NodesOf(Role.Consensus).Count());
 
-    private string DescribeShortfall(Role role) => ExcessWeight(role) > 0
-        ? (ExcessNodes(role) > 0 ? FormattableString.Invariant($"{ExcessNodes(role)} or more ") : "")
-            + $"{NodesFormat.NameOf(role)} nodes with "
-            + FormattableString.Invariant($"a total weight of at least {ExcessWeight(role)}")
-        : FormattableString.Invariant($"{ExcessNodes(role)} more ")
-            + $"{NodesFormat.NameOf(role)} node{(ExcessNodes(role) == 1 ? "" : "s")}";
+    private string DescribeShortfall(Role role)
+    {
+        (int nodes, long weight, string name) = (ExcessNodes(role), ExcessWeight(role), NodesFormat.NameOf(role));
+        if (weight <= 0) return $"{Number(nodes)} more {name} node{(nodes == 1 ? "" : "s")}";
+        return (nodes > 0 ? $"{Number(nodes)} or more " : "")
+            + FormattableString.Invariant($"{name} nodes with a total weight of at least {weight}");
+    }
 
     private static string Name(Role role) => $"{char.ToUpperInvariant(NodesFormat.NameOf(role)[0])}"
         + NodesFormat.NameOf(role)[1..];

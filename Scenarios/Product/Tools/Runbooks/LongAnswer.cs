@@ -2,10 +2,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Answers whether the network halts in a compressed window. It adds closed-form estimates, because
-/// restarts overlap more often in compressed runs.</summary>
+/// <summary>Answers whether the network halts, for an upgrade whose window is so long that the simulation compresses time. Restarts overlap more often in such runs, so it adds closed-form estimates.</summary>
 /// <param name="planned">The outcome of the planned upgrade in the compressed window.</param>
-/// <param name="checks">The closed-form estimates.</param>
 internal sealed class LongAnswer(RunbookRequest request, RunbookResult planned, Preparations checks)
 {
     private const double Rare = 0.01;
@@ -13,12 +11,15 @@ internal sealed class LongAnswer(RunbookRequest request, RunbookResult planned, 
     private readonly string window = Words.Time(request.Window);
 
     /// <summary>The answer to "Will the network halt?", conclusion first.</summary>
-    public string Text => string.Join(' ', ((string[])
-        [checks.Fatal ?? "",
-            .. request.Strategy is BySpork ? (string[])[DescribeStop()] : [DescribeHalts(), DescribeEstimate()]])
-        .Where(sentence => sentence.Length > 0));
+    public string Text
+    {
+        get
+        {
+            string[] sentences = request.Strategy is BySpork ? [DescribeStop()] : [DescribeHalts(), DescribeEstimate()];
+            return string.Join(' ', sentences.Prepend(checks.Fatal ?? "").Where(sentence => sentence.Length > 0));
+        }
+    }
 
-    /// <summary>A sentence on a spork's downtime.</summary>
     private string DescribeStop()
     {
         if (planned.Stuck > 0) return $"{FirstAnswer.Unplanned} It did not in {HaltRisk.Runs(planned.Halts)}.";
@@ -35,9 +36,7 @@ internal sealed class LongAnswer(RunbookRequest request, RunbookResult planned, 
             : DescribeStallRisk();
     }
 
-    /// <summary>
-    /// A sentence on the probability that an HCU halts sealing. Superseded by <see cref="HaltRisk"/>.
-    /// </summary>
+    /// <summary>A sentence on the probability that an HCU halts sealing. The runbook uses <see cref="HaltRisk"/> instead.</summary>
     private string DescribeSealingRisk() => $"The probability that sealing halts in {window} is "
         + $"{Preparations.Percent(checks.SealingHaltChance)}, if the new rules "
         + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.Sensitivity:N0}.");

@@ -3,8 +3,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>A rolling upgrade or downgrade. Execution nodes restart in turns, in an upgrade by the
-/// <see cref="RollingPlan"/>. The other roles restart in batches, by the <see cref="RestartRule"/>.</summary>
+/// <summary>A rolling upgrade or downgrade. Execution nodes restart in turns. In an upgrade, each then runs for a while (the soak) before the next one follows (<see cref="RollingPlan"/>). The other roles restart in batches, by the <see cref="RestartRule"/>.</summary>
+/// <remarks><see cref="PlanFor"/> gives the schedule, <see cref="Day"/> the operators' tasks, and <see cref="Rehearsals"/> the scenarios that simulate it. The other overrides are texts for the runbook.</remarks>
 internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the start")
 {
     /// <summary>The name of the scenario in which a bug changes the state.</summary>
@@ -71,9 +71,9 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
         if (ordered.Length > 0 || request.IsRollingDowngrade)
             periodForOthers =
                 SimDuration.Min(periodForOthers, ordered.Select(step => step.Until).Append(MinForOthers).Max());
-        // Collection nodes take the longest, and must not stretch the consensus nodes' restarts into a DKG.
+        // Collection nodes get a step of their own: they take the longest, and must not stretch the consensus nodes' restarts into a DKG.
         IEnumerable<PlanStep> rest = NodesToRestart(request).Except(ordered.SelectMany(step => step.Nodes))
-            .GroupBy(node => node.Role != Role.Collection).OrderBy(nodes => nodes.Key)
+            .GroupBy(node => node.Role == Role.Collection).OrderByDescending(nodes => nodes.Key)
             .SelectMany(nodes => InBatches(request, nodes, periodForOthers, RestartTimes.DefaultDowntime));
         var previous = request.IsRollingDowngrade ? inventory.Replaced : inventory.CommonVersion;
         return new FleetSchedule(inventory, previous, [.. ordered, .. rest])
@@ -85,7 +85,8 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
     internal override BriefClock ClockFor(RunbookRequest request)
     {
         FleetSchedule plan = PlanFor(request);
-        if (plan.InTurns is { Turns.Plan: null }) return BriefClock.RealTime;
+        bool hasTurnsWithoutSoak = plan.InTurns is { Turns.Plan: null };
+        if (hasTurnsWithoutSoak) return BriefClock.RealTime;
         SimDuration interval = plan.InTurns?.Turns!.Plan!.Soak ?? plan.End.Times(1, Waves);
         return BriefClock.Of(plan.End, interval, new RestartTimes(request));
     }
@@ -153,7 +154,8 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
         RunbookScenario CreateVariant(string name, string what, string? difference) => planned.Variant(name,
             $"If a bug of {request.Inventory.To} changes {what} of {RollingText.Share(share)} of chunks",
             planned.Upgrade.WithBug("slip", share, ("difference", difference)));
-        return [CreateVariant(Bug, "the state", null), CreateVariant("events-bug", "only the events", "events")];
+        return [CreateVariant(Bug, "the state", difference: null),
+            CreateVariant("events-bug", "only the events", difference: "events")];
     }
 
     /// <summary>A scenario up to the end of the third turn, by when a bug has stopped the rollout or reached two nodes.

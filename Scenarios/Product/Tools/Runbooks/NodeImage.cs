@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>A version or container image as a node list names it, such as
 /// <c>registry/execution:v0.50.0-arm@sha256:…</c>.</summary>
-/// <param name="Version">The release, without the flavour; null if the text names none.</param>
+/// <param name="Version">The release, without the build suffix; null if the text names none.</param>
 /// <param name="Flavour">The tag's build suffix, such as <c>-arm</c>; empty for the default build.</param>
 /// <param name="Digest">The image digest, in lower case; null without one.</param>
 internal sealed record NodeImage(SemanticVersion? Version, string Flavour, string? Digest)
@@ -15,18 +15,17 @@ internal sealed record NodeImage(SemanticVersion? Version, string Flavour, strin
     public static NodeImage Parse(string text)
     {
         text = Keyboard.Typed(text);
-        Match pinned = Regex.Match(text, @"\A(?:(.*)@)?(sha(?:256|512):[0-9a-f]+)\z",
+        Match pinned = Regex.Match(text, @"\A(?:(?<tag>.*)@)?(?<digest>sha(?:256|512):[0-9a-f]+)\z",
             RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
-        string tag = pinned.Success ? pinned.Groups[1].Value : text;
+        string tag = pinned.Success ? pinned.Groups["tag"].Value : text;
+        string? digest = pinned.Success ? pinned.Groups["digest"].Value.ToLowerInvariant() : null;
         string flavour = SemanticVersion.BuildSuffixes
             .FirstOrDefault(suffix => tag.EndsWith(suffix, StringComparison.OrdinalIgnoreCase)) ?? "";
-        return new NodeImage(ImageFormat.VersionIn(tag[..^flavour.Length]), flavour,
-            pinned.Success ? pinned.Groups[2].Value.ToLowerInvariant() : null);
+        return new NodeImage(ImageFormat.VersionIn(tag[..^flavour.Length]), flavour, digest);
     }
 
     /// <summary>The version that a build reports, and compares with version boundaries.</summary>
-    /// <remarks>flow-go compiles the whole tag in, so the flavour reads as a pre-release: 0.50.0-arm is below 0.50.0.
-    /// </remarks>
+    /// <remarks>flow-go compiles the whole tag in, so the suffix reads as a pre-release: 0.50.0-arm is below 0.50.0.</remarks>
     public static SemanticVersion Reported(SemanticVersion version, string flavour) =>
         SemanticVersion.Parse(version + flavour)!;
 }

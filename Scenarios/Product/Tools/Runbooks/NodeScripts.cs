@@ -3,7 +3,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The scripts that are saved beside a runbook, and the commands that its steps send to a node.</summary>
+/// <summary>The scripts that are saved beside a runbook, and the commands that its steps send to a node. The main script checks a node, and answers with a word such as HEALTHY, LAGGING or DIVERGED.</summary>
 /// <remarks>The admin commands are in flow-go's admin/commands, and the metrics in its module/metrics.</remarks>
 internal static class NodeScripts
 {
@@ -39,7 +39,7 @@ internal static class NodeScripts
     /// its deploy/systemd-docker log only errors.</summary>
     public const string LogFlag = "--loglevel info";
 
-    /// <summary>The node whose check stands for the network. A verifier also answers for its earlier chunks.</summary>
+    /// <summary>The kind of node on which the coordinator checks the whole network. It is no verifier, whose answer also reflects its earlier chunks.</summary>
     public const string Witness = "a node with --admin-addr that is no verification node";
 
     public const string Passed = $"{Check} prints HEALTHY";
@@ -67,32 +67,32 @@ internal static class NodeScripts
         new("What do the script's answers mean?", $"{Untried} {ScriptLimit} {MeaningOfWorks}")
         {
             Table =
-        [
-            ["Answer", "Meaning", "Unless your step says otherwise"],
             [
-                "HEALTHY", "The node has caught up, and sealing is live. A consensus node sent votes, a collection "
-                    + "node's cluster advanced, an execution node matches the seal, and a verification node sent an "
-                    + "approval for every chunk that it received", "Continue",
+                ["Answer", "Meaning", "Unless your step says otherwise"],
+                [
+                    "HEALTHY", "The node has caught up, and sealing is live. A consensus node sent votes, a collection "
+                        + "node's cluster advanced, an execution node matches the seal, and a verification node sent "
+                        + "an approval for every chunk that it received", "Continue",
+                ],
+                [
+                    $"LAGGING: the node {Fails}", "A consensus node does not vote",
+                    "Call at once, even where a step says to wait for LAGGING",
+                ],
+                [
+                    $"LAGGING: the node {Unapproved}", "A verification node is busy, or has rejected chunks",
+                    $"Search its log since its start for {FaultLines}. If it has either, report a chunk fault at once. "
+                        + $"If it has neither under {LogFlag}, the node counts as HEALTHY in every step, unless the "
+                        + "answer says to repeat the check",
+                ],
+                [
+                    "Any other LAGGING", "The node or sealing is behind, or the node has shown no work yet",
+                    "Repeat the check. Call if it does not improve",
+                ],
+                ["DIVERGED", "The node's result differs from the seal", "Call at once"],
+                ["STALLED", "Nothing is sealed. The node may have diverged after the last seal", "Call at once"],
+                ["STUCK", "The node finalizes no block", "Call"],
+                ["UNREACHABLE or UNKNOWN", "The node was not checked", "Correct the command, or call. Do not restart"],
             ],
-            [
-                $"LAGGING: the node {Fails}", "A consensus node does not vote",
-                "Call at once, even where a step says to wait for LAGGING",
-            ],
-            [
-                $"LAGGING: the node {Unapproved}", "A verification node is busy, or has rejected chunks",
-                $"Search its log since its start for {FaultLines}. If it has either, report a chunk fault at once. If "
-                    + $"it has neither under {LogFlag}, the node counts as HEALTHY in every step, unless the answer "
-                    + "says to repeat the check",
-            ],
-            [
-                "Any other LAGGING", "The node or sealing is behind, or the node has shown no work yet",
-                "Repeat the check. Call if it does not improve",
-            ],
-            ["DIVERGED", "The node's result differs from the seal", "Call at once"],
-            ["STALLED", "Nothing is sealed. The node may have diverged after the last seal", "Call at once"],
-            ["STUCK", "The node finalizes no block", "Call"],
-            ["UNREACHABLE or UNKNOWN", "The node was not checked", "Correct the command, or call. Do not restart"],
-        ],
         };
 
     /// <summary>The step that gets flow-go's tool for repairs.</summary>
@@ -109,8 +109,12 @@ internal static class NodeScripts
     public static string[] CalledBy(RunbookRequest request) => request.Strategy is ByHeight ? [Check, Watch] : [Check];
 
     /// <summary>A script's text. It includes what it sources, so that operators can copy it alone.</summary>
-    public static string TextOf(string name) => InputFile.BuiltIn("Runbooks", name).Text.Replace(
-        $". \"$(dirname \"$0\")/{Check}\"", InputFile.BuiltIn("Runbooks", Check).Text.Split('\n', 2)[1]);
+    public static string TextOf(string name)
+    {
+        string sourceLine = $". \"$(dirname \"$0\")/{Check}\"";
+        string checkWithoutShebang = InputFile.BuiltIn("Runbooks", Check).Text.Split('\n', 2)[1];
+        return InputFile.BuiltIn("Runbooks", name).Text.Replace(sourceLine, checkWithoutShebang);
+    }
 
     public static string Watching(string arguments) => $"sh {Watch} {Metrics} {arguments}";
 

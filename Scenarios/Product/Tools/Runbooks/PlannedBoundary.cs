@@ -3,9 +3,8 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>What the version beacon contract of a snapshot's chain makes of an HCU's boundary.</summary>
-/// <remarks>A snapshot does not have the freeze period, so the usual one is assumed. The transaction is taken to be in
-/// the next block, the earliest possible.</remarks>
+/// <summary>Predicts what happens when governance sets an HCU's version boundary (a height, and the version that is required from it on), by running the version beacon contract on a snapshot of the real chain.</summary>
+/// <remarks>A snapshot lacks the contract's freeze period, the least notice for a boundary, so the usual one is assumed. The transaction is taken to be in the next block, the earliest possible.</remarks>
 internal sealed class PlannedBoundary
 {
     /// <summary>How far a height that follows from a time may be off: by a share of the distance, since views fail,
@@ -13,7 +12,6 @@ internal sealed class PlannedBoundary
     private const double DriftShare = 0.05, RoundingSeconds = 900;
 
     /// <param name="version">The version that the plan's boundary requires.</param>
-    /// <param name="head">The height of the snapshot's newest block.</param>
     public PlannedBoundary(RunbookRequest request, SnapshotVersions snapshot, SemanticVersion version, Height head)
     {
         IsEstimated = request.Height is null;
@@ -42,13 +40,13 @@ internal sealed class PlannedBoundary
     /// <summary>The transaction, if the contract reverts it.</summary>
     public RevertedCall? Rejection { get; }
 
+    /// <summary>Whether the contract accepts the boundary but then emits no beacon, as versions would fall from one boundary to the next.</summary>
     public bool IsBeaconInvalid { get; }
 
     /// <summary>The beacon that announces the boundary; null if nodes keep the snapshot's.</summary>
     public ServiceEvent.VersionBeacon? Beacon { get; }
 
-    /// <summary>The height of a boundary with the plan's version at about the upgrade's time, which is taken to be the
-    /// plan's own. Otherwise the height of that time or, without a time, the first that governance can set.</summary>
+    /// <summary>Guesses the upgrade height. If the snapshot has a boundary with the plan's version at about the upgrade's time, that is it. Otherwise it is the height expected at that time or, without a time, the first that governance can set.</summary>
     private static Height Estimate(RunbookRequest request, SnapshotVersions snapshot,
         SemanticVersion version, Height head)
     {

@@ -3,7 +3,7 @@ using MathNet.Numerics;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The runbook's pre-upgrade checks, computed from the node list and closed-form estimates.</summary>
+/// <summary>What the coordinator must know before an upgrade, from the node list and closed-form estimates: warnings about operators with many nodes, about restart limits, and about the DKG, during which no consensus node should restart. It also estimates the chances of a stall and of a halt.</summary>
 /// <param name="clusters">The number of collection clusters.</param>
 internal sealed class Preparations(RunbookRequest request, int clusters)
 {
@@ -43,17 +43,24 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
     /// <summary>A warning if a repair after the upgrade could fall into a DKG; otherwise null.</summary>
     /// <remarks>It allows as long as mainnet's one outage in an HCU took. A long window spans DKGs in any case.
     /// </remarks>
-    internal string? RepairInDkg =>
-        request is { At: { } at, Epoch: { IsFallback: false } epoch, IsShort: true, HasNodeSteps: true }
-        && RestartsDuringDkg == 0 && epoch.Until(at + RepairPeriod, request.Lengths)
-            .FirstOrDefault(ahead => ahead.DkgEnd + CommitDelay > at) is { } near
-            ? FormattableString.Invariant($"The DKG runs from {near.DkgStart:yyyy-MM-dd HH:mm} to ")
+    internal string? RepairInDkg
+    {
+        get
+        {
+            if (request is not { At: { } at, Epoch: { IsFallback: false } epoch, IsShort: true, HasNodeSteps: true })
+                return null;
+            if (RestartsDuringDkg != 0) return null;
+            EpochAhead? near = epoch.Until(at + RepairPeriod, request.Lengths)
+                .FirstOrDefault(ahead => ahead.DkgEnd + CommitDelay > at);
+            if (near is null) return null;
+            return FormattableString.Invariant($"The DKG runs from {near.DkgStart:yyyy-MM-dd HH:mm} to ")
                 + FormattableString.Invariant($"{near.DkgEnd:HH:mm}, and on until its result is sealed. ")
                 + "A repair in that time can restart all consensus nodes, and so cause epoch fallback mode (EFM). "
                 + "Reschedule the upgrade to start before "
                 + FormattableString.Invariant($"{near.DkgStart - RepairPeriod:yyyy-MM-dd HH:mm}, ")
-                + $"or once {Committed}."
-            : null;
+                + $"or once {Committed}.";
+        }
+    }
 
     /// <summary>A warning if consensus nodes restart in a long window that includes a DKG; otherwise null.</summary>
     internal string? RestartsInDkg => ConsensusRestarts is not null && DkgsInLongWindow is [_, ..] times
@@ -109,10 +116,10 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
         IEnumerable<NodeSpec> changing = plan.Steps.SelectMany(step => step.Nodes).Distinct();
         foreach (IGrouping<string, NodeSpec> group in ByOperator(Role.Execution)
             .Where(ofOperator => ofOperator.Intersect(changing).Count() > 1))
-            yield return ("One operator, several execution nodes", FormattableString.Invariant(
-                $"{group.Key} runs {group.Count()} of {all}. Two nodes on the wrong version can cause an execution ")
-                    + FormattableString.Invariant($"fork, ")
-                + $"which halts the network. {request.Strategy.WithManyExecutionNodes}");
+            yield return ("One operator, several execution nodes",
+                FormattableString.Invariant($"{group.Key} runs {group.Count()} of {all}. ")
+                + "Two nodes on the wrong version can cause an execution fork, which halts the network. "
+                + request.Strategy.WithManyExecutionNodes);
     }
 
     /// <summary>States the network's limit, which operators who each keep to their own can still exceed.</summary>
@@ -145,6 +152,7 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
                 restarting = plan.Restarting(Role.Verification).Count;
             int half = restarting / 2, early = all - restarting;
             double off = restarting * Math.Min(0.5, RestartSeconds / request.Window.TotalSeconds);
+            // The share of chunks whose verifiers all have the wrong version or are offline, averaged over the window.
             double unverified = Enumerable.Range(0, half + 1)
                 .Average(changed => (AllAmong(early + changed + (int)off, all) + AllAmong(half - changed, all)) / 2);
             return 1 - Math.Exp(-chunksPerSecond * request.Window.TotalSeconds * unverified * ByHeight.Sensitivity);
@@ -164,6 +172,7 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
                 .Last(off => RestartRule.WeightOf(heaviestFirst.Take(off)) <= rule.WeightAboveQuorum());
             if (restarting == spare) return 0;
             double share = Math.Min(1, RestartSeconds / (restarts.Until - restarts.From).TotalSeconds);
+            // A union bound over all groups of one node too many: each may be first, and the rest must overlap with it.
             return Math.Min(1, Math.Exp(SpecialFunctions.BinomialLn(restarting, spare + 1) + Math.Log(spare + 1)
                 + spare * Math.Log(share)));
         }
@@ -179,12 +188,10 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
         if (off >= restarting || request.Strategy is ByHeight or NodeByNode) yield break;
         double stalledChunks = chunksPerSecond * request.Window.TotalSeconds * AllAmong((int)Math.Round(off), all);
         if (stalledChunks < 1) yield break;
-        yield return ("Short window", FormattableString.Invariant(
-            $"If {restarting} verification nodes restart in {Words.Time(request.Window)}, about {off:0} are offline ")
-                + FormattableString.Invariant($"at ")
-            + FormattableString.Invariant(
-                $"a time. About {stalledChunks:0} chunks then have no verifier online, and sealing ")
-            + "stalls until one is back. Doubling the window cuts that to 25 %.");
+        yield return ("Short window",
+            FormattableString.Invariant($"If {restarting} verification nodes restart in {Words.Time(request.Window)}, ")
+            + FormattableString.Invariant($"about {off:0} are offline at a time. About {stalledChunks:0} chunks then ")
+            + "have no verifier online, and sealing stalls until one is back. Doubling the window cuts that to 25 %.");
     }
 
     public static string Percent(double chance) => chance switch
@@ -229,17 +236,21 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
         }
         else
         {
-            yield return (name, FormattableString.Invariant(
-                $"It runs from {epoch.DkgStart:yyyy-MM-dd HH:mm} to {epoch.DkgEnd:HH:mm}, and the epoch ends ")
-                + FormattableString.Invariant($"on {epoch.Ends:yyyy-MM-dd HH:mm}. ") + (RestartsDuringDkg == 0
-                ? "The plan restarts no consensus node during it, but a repair can: see 'Clear the fork'. "
-                    + "Check again if the upgrade is rescheduled."
-                : FormattableString.Invariant(
-                    $"About {RestartsDuringDkg:0} of {ConsensusCount} consensus nodes restart ")
-                    + $"during it and get no random beacon key{(Fatal is null ? "" : ", so the DKG fails")}. Start the "
-                    + FormattableString.Invariant($"upgrade after {epoch.DkgEnd:HH:mm}, ")
-                    + $"and only once {Committed}."));
+            yield return (name,
+                FormattableString.Invariant($"It runs from {epoch.DkgStart:yyyy-MM-dd HH:mm} to {epoch.DkgEnd:HH:mm}, ")
+                + FormattableString.Invariant($"and the epoch ends on {epoch.Ends:yyyy-MM-dd HH:mm}. ")
+                + DescribeRestartsDuringDkg(epoch));
         }
+    }
+
+    private string DescribeRestartsDuringDkg(EpochAhead epoch)
+    {
+        if (RestartsDuringDkg == 0)
+            return "The plan restarts no consensus node during it, but a repair can: see 'Clear the fork'. "
+                + "Check again if the upgrade is rescheduled.";
+        return FormattableString.Invariant($"About {RestartsDuringDkg:0} of {ConsensusCount} consensus nodes restart ")
+            + $"during it and get no random beacon key{(Fatal is null ? "" : ", so the DKG fails")}. "
+            + FormattableString.Invariant($"Start the upgrade after {epoch.DkgEnd:HH:mm}, and only once {Committed}.");
     }
 
     private static DateTime Earlier(DateTime a, DateTime b) => a < b ? a : b;

@@ -8,7 +8,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Chooses the HCU procedure that stays closest to the best under every adverse condition.</summary>
+/// <summary>Chooses the HCU procedure (when verifiers restart: a <see cref="VerifierTiming"/>) that stays closest to the best under every adverse condition, and explains the choice.</summary>
 /// <remarks>Nobody knows how likely each condition is, so the rule is minimax regret. A procedure's regret under a
 /// condition is its expected downtime minus that of the best procedure there. Emergency sealing turns halts into
 /// unverified seals, which cost little time, so then only the procedures with the fewest failed runs compete.</remarks>
@@ -27,8 +27,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     public VerifierTiming Best => field ??= BestAt(Shares);
 
     /// <summary>The procedures whose largest regret is not significantly above the best one's.</summary>
-    public IEnumerable<VerifierTiming> Rivals => Eligible.Where(timing => timing != Best && !Regrets(timing, Shares)
-        .Any(theirs => Regrets(Best, Shares).All(values => Estimate.OfMean(Subtract(theirs, values), "s")!.Low > 0)));
+    public IEnumerable<VerifierTiming> Rivals =>
+        Eligible.Where(timing => timing != Best && !IsSignificantlyWorse(timing));
 
     /// <summary>The runbook's section that compares the procedures.</summary>
     public SheetPart Part => new("Why this procedure?",
@@ -43,12 +43,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
             .. Timings.Select(IReadOnlyList<string> (timing) =>
             [
                 $"{timing.Name}{(timing == Best ? " (this plan)" : "")}: verifiers restart {timing.Text}",
-                .. RunsWith(timing)
-                    .Select(cell => $"{Words.Time(cell.Downtimes(Share, ProcedureStudy.Outage).Average())}; "
-                    + (cell.IsEstimated ? HaltRisk.Share(cell.Risk(Share).Value) : HaltRisk.Runs(cell.Halts))
-                    + string.Concat(cell.Symptoms
-                        .Where(symptom => symptom is { IsConsequence: false, Kind: not SymptomKind.Halt })
-                        .Select(symptom => Invariant($"; {symptom.Kind.Row().Noun} in {symptom.Each.Count}")))),
+                .. RunsWith(timing).Select(DescribeCell),
             ]),
         ],
         Points = Precautions is not { } stressed ? [] :
@@ -74,12 +69,20 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
                 + "assume that chunks change independently, and that only chunks near the restarts can be critical."
             : "Risks are from direct runs, as the estimate from critical chunks does not cover this case.");
 
-    private double[] Shares => !Cells.All(cell => cell.IsEstimated) ? [Share]
-        : !IsShareKnown ? HaltRiskResult.Shares
-        : MaxShare > Share ? [Share, MaxShare] : [Share];
+    /// <summary>The shares of changed chunks at which the choice must hold. Only estimates from critical chunks carry over to a share that was not simulated.</summary>
+    private double[] Shares
+    {
+        get
+        {
+            if (!Cells.All(cell => cell.IsEstimated)) return [Share];
+            if (!IsShareKnown) return HaltRiskResult.Shares;
+            return MaxShare > Share ? [Share, MaxShare] : [Share];
+        }
+    }
 
     private IEnumerable<VerifierTiming> Timings => Cells.Select(cell => cell.Timing).Distinct();
 
+    /// <summary>All procedures or, if any sealed unverified blocks, those with the fewest failed runs.</summary>
     private IEnumerable<VerifierTiming> Eligible => Cells.All(cell => cell.Unverified == 0) ? Timings
         : Timings.GroupBy(timing => RunsWith(timing).Sum(cell => cell.Failures)).MinBy(same => same.Key)!;
 
@@ -94,6 +97,21 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     public bool Covers(double share) => Share == share
         || (Share > share && RunsWith(Best).All(cell => cell.Risk(Share).Value == 0));
 
+    /// <summary>Whether one of a procedure's regrets is significantly above all of the best procedure's.</summary>
+    private bool IsSignificantlyWorse(VerifierTiming timing) => Regrets(timing, Shares).Any(regret =>
+        Regrets(Best, Shares).All(regretOfBest => Estimate.OfMean(Subtract(regret, regretOfBest), "s")!.Low > 0));
+
+    /// <summary>A table cell: the expected downtime, the halt risk, and any other symptoms.</summary>
+    private string DescribeCell(ProcedureRuns cell)
+    {
+        string downtime = Words.Time(cell.Downtimes(Share, ProcedureStudy.Outage).Average());
+        string risk = cell.IsEstimated ? HaltRisk.Share(cell.Risk(Share).Value) : HaltRisk.Runs(cell.Halts);
+        IEnumerable<string> symptoms = cell.Symptoms
+            .Where(symptom => symptom is { IsConsequence: false, Kind: not SymptomKind.Halt })
+            .Select(symptom => Invariant($"; {symptom.Kind.Row().Noun} in {symptom.Each.Count}"));
+        return $"{downtime}; {risk}{string.Concat(symptoms)}";
+    }
+
     private static double[] Subtract(double[] values, double[] others) => [.. values.Zip(others, (a, b) => a - b)];
 
     private VerifierTiming BestAt(params double[] shares) => Eligible.MinBy(timing => MaxRegret(timing, shares))!;
@@ -105,8 +123,9 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
         from share in shares
         from outage in (SimDuration[])[ProcedureStudy.Outage, ProcedureStudy.RecordedOutage]
         from runs in RunsWith(timing)
-        select Subtract(runs.Downtimes(share, outage), Cells.Where(cell => cell.Stress == runs.Stress)
-            .Select(cell => cell.Downtimes(share, outage)).MinBy(Enumerable.Average)!);
+        let best = Cells.Where(cell => cell.Stress == runs.Stress).Select(cell => cell.Downtimes(share, outage))
+            .MinBy(Enumerable.Average)!
+        select Subtract(runs.Downtimes(share, outage), best);
 
     private string Lead()
     {
@@ -153,6 +172,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
         }
 
         if (Shares.Length > 1 || !Cells.All(cell => cell.IsEstimated)) yield break;
+        // Name the nearest smaller and larger share at which another procedure would be chosen.
         double[] others = [.. HaltRiskResult.Shares.Where(share => BestAt(share) != Best)];
         foreach (double share in others.Where(value => value < Share).TakeLast(1)
             .Concat(others.Where(value => value > Share).Take(1)))

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <summary>The runs of one HCU procedure under one condition, in the order of their seeds.</summary>
 internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stress, IReadOnlyList<Measurement> Runs)
 {
-    /// <summary>Whether critical chunks give the risk at any share. Otherwise the runs that halted do.</summary>
+    /// <summary>Whether all runs counted their critical chunks, which would halt sealing if the release changed them. These give the risk for any share of changed chunks. Otherwise the risk is the share of runs that halted.</summary>
     public bool IsEstimated => Runs.All(run => run.Risk is RiskBasis.Counted);
 
     public Frequency Halts => Frequency.OfRuns(Runs.Select(RunbookResult.HasHalted));
@@ -34,13 +34,19 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stre
         IsEstimated ? SetEstimate.Of(At(share), WindowMetrics.HaltRisk).Estimate! : Halts.Rate!;
 
     /// <summary>Each run's expected downtime of sealing, in seconds, given the length of a halt.</summary>
-    public double[] Downtimes(double share, SimDuration outage) => IsEstimated
-        ? [.. At(share).Runs.Select(run => ((RiskBasis.Counted)run.Risk! with
+    public double[] Downtimes(double share, SimDuration outage)
+    {
+        return IsEstimated ? [.. At(share).Runs.Select(Estimated)] : [.. Runs.Select(Observed)];
+
+        double Estimated(Measurement run)
         {
-            OutageSeconds = outage.TotalSeconds,
-        }).Estimate(WindowMetrics.Downtime)!.Value)]
-        : [.. Runs.Select(run =>
-            RunbookResult.HasHalted(run) ? outage.TotalSeconds : run[DivergenceMetrics.SealingLost.Name] ?? 0)];
+            RiskBasis.Counted basis = (RiskBasis.Counted)run.Risk! with { OutageSeconds = outage.TotalSeconds };
+            return basis.Estimate(WindowMetrics.Downtime)!.Value;
+        }
+
+        double Observed(Measurement run) =>
+            RunbookResult.HasHalted(run) ? outage.TotalSeconds : run[DivergenceMetrics.SealingLost.Name] ?? 0;
+    }
 
     private SetSample At(double share) => HaltEstimator.At(new SetSample(Timing.Name, Runs), share);
 }

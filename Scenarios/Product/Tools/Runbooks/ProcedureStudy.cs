@@ -7,9 +7,8 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Builds the scenarios in which <c>flowsim brief</c> compares HCU procedures.</summary>
-/// <remarks>The scenarios keep the user's execution nodes, verification nodes and chunk rate. The other roles hardly
-/// affect the results and are reduced.</remarks>
+/// <summary>Builds and simulates the scenarios in which <c>flowsim brief</c> compares HCU procedures, which differ in when verifiers restart. One study has all procedures on a healthy network, and each has a scenario per adverse condition. The best one then gets a stress test.</summary>
+/// <remarks>The scenarios keep the user's execution nodes, verification nodes and chunk rate. The other roles hardly affect the results and are reduced.</remarks>
 internal sealed class ProcedureStudy(RunbookRequest request)
 {
     /// <summary>The names of the parameter sets in <see cref="Precautions"/>.</summary>
@@ -25,6 +24,7 @@ internal sealed class ProcedureStudy(RunbookRequest request)
     /// far shorter than on a real network, so that a run of minutes has some.</summary>
     public static readonly SimDuration Stress = SimDuration.FromSeconds(20 * 60);
 
+    /// <summary>How long before the height the stress test stages the release.</summary>
     public static readonly SimDuration StagedFor = SimDuration.FromSeconds(5 * 60);
 
     private const int MinSeeds = 4;
@@ -64,7 +64,12 @@ internal sealed class ProcedureStudy(RunbookRequest request)
         IReadOnlyList<VerifierTiming> timings = request.Chosen is { } verifierTiming
             ? [verifierTiming] : VerifierTiming.Candidates(request);
         (VerifierTiming Timing, StressCondition Stress)[] cells =
-            [.. from timing in timings from stress in StressCondition.All.Skip(1) select (timing, stress)];
+        [
+            .. from timing in timings
+               from stress in StressCondition.All
+               where stress != StressCondition.Healthy
+               select (timing, stress),
+        ];
         YamlMapping[] scenarios = [BuildHealthyStudy(timings), .. cells.Select(cell => Cell(cell.Timing, cell.Stress))];
         if (simulate(scenarios) is not { } outcomes) return null;
         ProcedureComparison compared = new(Share,
@@ -75,6 +80,7 @@ internal sealed class ProcedureStudy(RunbookRequest request)
         ], request.IsShareKnown)
         { MaxShare = (double)request.MostAffected / StudyFormat.Everything };
         if (request.Chosen is not null) return compared;
+        // Without estimates for other shares, compare again in the worst case, where every chunk changes.
         if (ChoosesForAnyShare && Share < 1 && !compared.Cells.All(cell => cell.IsEstimated))
             return new ProcedureStudy(request with { ChunksAffected = StudyFormat.Everything }).Run(simulate);
         return simulate([.. scenarios, Precautions(compared.Best)]) is [.., var stressed]
@@ -95,21 +101,23 @@ internal sealed class ProcedureStudy(RunbookRequest request)
             SwapsVerifiers = true,
             ChangesSystemChunk = request.ChangesSystemChunk,
         };
+        // Verifiers are numbered: first the early ones, then the punctual ones, then the late operator's.
+        SimDuration window = timing.Before + timing.After;
+        List<PlannedRollout> rollouts =
+            [.. Restarts(skipped: 0, EarlyVerifiers, SimDuration.FromSeconds(1), SimDuration.Zero)];
+        if (!timing.Drains)
+        {
+            rollouts.AddRange(Restarts(skipped: EarlyVerifiers, restarting.Length - lateVerifiers, Lead, window));
+            int beforeLate = CountStaked(Role.Verification) - lateVerifiers;
+            rollouts.AddRange(Restarts(skipped: beforeLate, lateVerifiers, Lead + delay, window));
+        }
+
+        YamlMapping? drain = !timing.Drains ? null
+            : Mapping(("window", timing.After), ("absent-verifiers", lateVerifiers), ("absent-for", stress.Late));
         UpgradePlan plan = StrategySetup.Hcu.PlanFor(change)
             .With("operators", ByHeight.Scripts.With(Mapping(("downtime", stress.Downtime))))
-            .With(HaltRiskFormat.Key.Key, request.ChangesSystemChunk ? null : HaltRiskFormat.Word) with
-        {
-            Drain = !timing.Drains ? null
-                : Mapping(("window", timing.After), ("absent-verifiers", lateVerifiers), ("absent-for", stress.Late)),
-            Rollouts =
-            [
-                .. Restarts(0, EarlyVerifiers, SimDuration.FromSeconds(1), SimDuration.Zero),
-                .. Restarts(EarlyVerifiers, timing.Drains ? 0 : restarting.Length - lateVerifiers, Lead,
-                    timing.Before + timing.After),
-                .. Restarts(CountStaked(Role.Verification) - lateVerifiers, timing.Drains ? 0 : lateVerifiers,
-                    Lead + delay, timing.Before + timing.After),
-            ],
-        };
+            .With(HaltRiskFormat.Key.Key, request.ChangesSystemChunk ? null : HaltRiskFormat.Word);
+        plan = plan with { Drain = drain, Rollouts = [.. rollouts] };
         SimDuration length = height + timing.After + delay + (stress.Downtime ?? SimDuration.Zero)
             + ObservationTime.Times(request.EmergencySealing is true ? 2 : 1);
         YamlNode[] images = [plan.Image("old", PlannedChange.OldVersion, false), plan.Image("new", version, true)];

@@ -5,8 +5,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The steps of a repair. <see cref="Runbook.StepsFor"/> determines each cause's steps and their order, for
-/// simulated operators too.</summary>
+/// <summary>The steps of a repair, as the runbook words them: each has a name, who acts, the action, the command (or null), the expected result, and what to do otherwise. <see cref="Runbook.StepsFor"/> determines each cause's steps and their order, for simulated operators too.</summary>
 /// <remarks>The tools and their output are in flow-go's cmd/util/cmd. None makes a node verify a chunk again.</remarks>
 internal static class RepairSteps
 {
@@ -46,8 +45,8 @@ internal static class RepairSteps
 
     /// <summary>What follows a failed last check. A verifier may have been right to reject chunks, or have had the
     /// wrong version for them.</summary>
-    public static string AfterLastCheck(
-        RunbookRequest? request) => "A verification node that rejected chunks of a diverged "
+    public static string AfterLastCheck(RunbookRequest? request) =>
+        "A verification node that rejected chunks of a diverged "
         + $"node, or of the other version, '{NodeScripts.Unapproved}' until it restarts. Once those blocks are sealed, "
         + "restart such nodes one at a time on the coordinator's word, and call if one reports a new chunk fault."
         + $"{DescribeStopRule(request, Role.Verification)} Those that wait for this restart count as working. "
@@ -72,7 +71,7 @@ internal static class RepairSteps
         _ => throw new ArgumentOutOfRangeException(nameof(step)),
     };
 
-    /// <summary>Whether no height says which version a block needs.</summary>
+    /// <summary>Whether this is a rolling or protocol-version upgrade, in which no height says which version a block needs.</summary>
     public static bool IsRolling([NotNullWhen(true)] RunbookRequest? request) =>
         request?.Strategy is NodeByNode and not AfterHeight;
 
@@ -132,7 +131,7 @@ internal static class RepairSteps
     {
         string nodes = IsRolling(request)
             ? $"Stop each node that diverged. In a stall, also stop all that ran {request.Suspicion.Faulty}, unless "
-                + $"the " + "coordinator says that only they match the seal."
+                + "the coordinator says that only they match the seal."
             : "Stop each node that diverged, or ran a wrong or faulty version for an unsealed block.";
         yield return new("Roll back: stop", Actor.Execution,
             $"{nodes} Stop its ledger service too, and leave both stopped until 'Re-execute'. Copy their data, but not "

@@ -3,9 +3,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The nodes of one role that restart by the <see cref="RestartRule"/>: a batch begins only once the one
-/// before has caught up.</summary>
-/// <param name="Size">The most nodes in a batch.</param>
+/// <summary>The nodes of one role, restarted in batches whose size the <see cref="RestartRule"/> limits. A batch begins only once the one before has caught up.</summary>
 internal sealed record RestartBatches(IReadOnlyList<NodeSpec> Nodes, int Size)
 {
     /// <summary>The least time allowed for catching up, since syncing takes a few rounds however short the downtime.
@@ -36,7 +34,7 @@ internal sealed record RestartBatches(IReadOnlyList<NodeSpec> Nodes, int Size)
     {
         SimDuration spare = SimDuration.Max(SimDuration.Zero, rollout.Window!.Value - LengthWith(medianDowntime));
         var pause = SimDuration.FromSeconds((long)spare.TotalSeconds / Count);
-        // Stories count waves of fixed sizes by role, but tell them as canaries if the rest follows.
+        // A Canaries wave has a fixed size, and a Rest wave takes all remaining nodes. Fixed waves before a Rest wave would be reported as canaries, so only a single batch is a Rest wave.
         Wave last = Count == 1 ? new Wave.Rest(SimDuration.Zero) : new Wave.Canaries(Size, SimDuration.Zero);
         return rollout with
         {

@@ -2,8 +2,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>How many nodes of each role may restart together in the whole network, and what the next ones wait for.
-/// </summary>
+/// <summary>How many nodes of each role may restart together in the whole network without stalling it.</summary>
 /// <remarks>The limits are those of the findings, whose studies are in Library/Studies: late-operators.yaml for
 /// consensus nodes, cluster-restarts.yaml for collection nodes, and rolling-plan.yaml for execution nodes.</remarks>
 /// <param name="clusters">The number of collection clusters.</param>
@@ -16,7 +15,7 @@ internal sealed class RestartRule(Inventory inventory, int clusters)
     /// <summary>The fewest nodes of equal weight of which one may be offline.</summary>
     private const int SmallestCommittee = (100 + AbsentPercent - 1) / AbsentPercent;
 
-    /// <summary>Whether the rule covers a node. The network does not rely on one without weight.</summary>
+    /// <summary>The rule covers only nodes with weight, as the network does not rely on the others.</summary>
     public static bool Covers(NodeSpec node) => node.Weight > 0;
 
     /// <summary>The fewest nodes with which a role can spare one; for collection nodes, per cluster.</summary>
@@ -52,7 +51,7 @@ internal sealed class RestartRule(Inventory inventory, int clusters)
     /// <summary>Whether the role keeps working while any one of its nodes is offline.</summary>
     public bool CanSpareAny(Role role) => inventory.NodesOf(role).All(CanSpare);
 
-    /// <summary>The number of a role's nodes; for collection nodes, in the smallest cluster.</summary>
+    /// <summary>The number of a role's nodes with weight; for collection nodes, in the smallest cluster.</summary>
     public int Count(Role role) => inventory.NodesOf(role).Count(Covers) / (role == Role.Collection ? clusters : 1);
 
     /// <summary>How many consensus nodes, or members of a cluster, may stay offline, whichever they are.</summary>
@@ -79,7 +78,7 @@ internal sealed class RestartRule(Inventory inventory, int clusters)
     /// <summary>Whether a role's nodes have unequal weights.</summary>
     public bool AreWeighed(Role role) => inventory.NodesOf(role).Select(node => node.Weight).Distinct().Count() > 1;
 
-    /// <summary>Whether nodes of one committee may be offline, even if the role's lightest nodes fill it.</summary>
+    /// <summary>Whether some nodes of one committee may be offline together. Cluster members are unknown, so it assumes the worst case, in which the role's lightest nodes fill the committee.</summary>
     private bool MayBeAbsent(NodeSpec[] absent)
     {
         Role role = absent[0].Role;

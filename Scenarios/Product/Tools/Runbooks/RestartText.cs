@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The <see cref="RestartRule"/> as a runbook states it.</summary>
+/// <summary>The runbook's text on restarting nodes in batches, within the limits of the <see cref="RestartRule"/>.</summary>
 internal static class RestartText
 {
     public const string Question = "How many nodes may restart together?";
@@ -23,9 +23,10 @@ internal static class RestartText
             $"Spread a role's batches evenly over its period. First collect the reports of '{CommonSteps.Checking}'"
                 + (again.Length > 0 ? $" and '{Rechecking}'." : ".")
                 + (plan.Restarting(Role.Consensus).Count > 0 ? StopText.Keys(rule) : ""),
-            null, $"{CommonSteps.Progress} Every node of the previous batch is HEALTHY"
+            Command: null,
+            Expected: $"{CommonSteps.Progress} Every node of the previous batch is HEALTHY"
                 + (again.Length > 0 ? ", and so is every node that was checked again." : "."),
-            $"If {CommonSteps.NoProgress}, or a node {NodeScripts.Fails} or reports a chunk fault, stop "
+            Otherwise: $"If {CommonSteps.NoProgress}, or a node {NodeScripts.Fails} or reports a chunk fault, stop "
                 + $"the restarts of all roles, and go to '{StallSteps.Question}' For any other node, wait, even if "
                 + "that is late. If a node was offline before the upgrade and cannot return, restart one node of its "
                 + "role at a time, and expect stalls. Even then, over two thirds of the consensus weight and of each "
@@ -38,7 +39,8 @@ internal static class RestartText
     /// <summary>A step's limits as a sentence, with a leading space; empty if each role is one batch.</summary>
     public static string Limits(PlanStep step)
     {
-        string[] limits = [.. step.Batches.Where(role => role.Count > 1).Select(role => Nodes(role.Size, role.Role))];
+        string[] limits =
+            [.. step.Batches.Where(batches => batches.Count > 1).Select(batches => Nodes(batches.Size, batches.Role))];
         return limits.Length == 0 ? ""
             : $" In the whole network, at most {Words.List(limits)} may be offline or catching up.";
     }
@@ -51,7 +53,7 @@ internal static class RestartText
             + $"{RollingText.Duration(request.Window)}. Keep every wait and every limit all the same.");
     }
 
-    /// <summary>A fault may show only minutes after a node's first check; empty if neither role restarts.</summary>
+    /// <summary>The step that checks consensus and verification nodes again, as a fault may show only minutes after the first check; none if neither role restarts.</summary>
     private static SheetStep[] CheckAgain(FleetSchedule plan)
     {
         string[] roles = [.. ((Role[])[Role.Consensus, Role.Verification])

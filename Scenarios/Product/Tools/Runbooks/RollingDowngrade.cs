@@ -26,6 +26,7 @@ internal static class RollingDowngrade
         return new ExecutionTurns(restart, Plan: null) { Alone = Math.Max(0, ReceiptsPerSeal - trusted) };
     }
 
+    /// <summary>Three variants: the abandoned version has a random bug; one node has already diverged and is rolled back; and that node only gets the older version.</summary>
     /// <param name="plan">The schedule, in simulated time.</param>
     public static IEnumerable<RunbookScenario> Variants(
         RunbookRequest request, RunbookScenario planned, FleetSchedule plan, SimDuration start)
@@ -45,9 +46,9 @@ internal static class RollingDowngrade
             ("below-height", DivergedAt + 1), ("of", UpgradePlan.Named([node.Name])));
         string condition = $"If {node.Name} has diverged under {plan.Previous}, and";
         SimDuration rollback = Repair + plan.InTurns!.Turns!.Restart;
-        bool hasSpare = plan.Inventory.NodesOf(Role.Execution).Count(candidate => candidate.Weight > 0)
-            - 1 > ReceiptsPerSeal;
-        // With a spare node, the loading overlaps the other nodes' turns.
+        int otherExecutors = plan.Inventory.NodesOf(Role.Execution).Count(candidate => candidate.Weight > 0) - 1;
+        bool hasSpare = otherExecutors > ReceiptsPerSeal;
+        // With a spare node, the other nodes' turns need not wait for the repair.
         if (!hasSpare) rollback += reload;
         UpgradePlan withoutNode = diverged with { Rollouts = plan.Rollouts(hasSpare ? start : start + rollback, node) };
         yield return planned.Variant(

@@ -2,13 +2,11 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Fits the <see cref="RollingPlan"/> into the window: the execution nodes' turns, then the verification
-/// nodes.</summary>
-/// <remarks>The soak is as long as the wanted share needs, or without one as long as the window allows. It is never
-/// shorter than the tested one, so the schedule can exceed a short window.</remarks>
+/// <summary>Fits a rolling upgrade into its window. Execution nodes go first, in turns: each restarts and then runs for a while (the soak) to reveal a bug. The verification nodes follow.</summary>
+/// <remarks>A longer soak finds rarer bugs. It is as long as the user's <see cref="RunbookRequest.BugShare"/> needs, or else as long as the window allows. It is never shorter than that of <see cref="RollingPlan.Tested"/>, so the schedule can exceed a short window.</remarks>
 internal sealed class RollingTimes
 {
-    /// <summary>Verification nodes get at least this fraction of the execution nodes' time.</summary>
+    /// <summary>Verification nodes get at least the execution nodes' time divided by this.</summary>
     private const int VerifierDivisor = 10;
 
     private static readonly SimDuration Minute = SimDuration.FromSeconds(60);
@@ -22,6 +20,7 @@ internal sealed class RollingTimes
     {
         (this.executors, this.minForVerifiers) = (executors, Minutes(minForVerifiers));
         restart = Minutes(new RestartTimes(request).CaughtUp(RestartTimes.DefaultDowntime));
+        // Each block has a system chunk, and one chunk per collection.
         ChunksPerSecond = (1 / request.Lengths.ViewTime.TotalSeconds) + CollectionsPerSecond(request);
         Wanted = request.BugShare is { } share ? RollingPlan.Finding(share / 1e6, ChunksPerSecond) : null;
         Plan = Wanted is not null && LengthOf(Wanted) <= request.Window ? Wanted : LongestIn(request.Window);
@@ -29,9 +28,10 @@ internal sealed class RollingTimes
 
     public double ChunksPerSecond { get; }
 
-    /// <summary>The plan that finds the user's share; null if the user gave none.</summary>
+    /// <summary>The plan that would find a bug in the user's share of chunks; null if the user gave none.</summary>
     public RollingPlan? Wanted { get; }
 
+    /// <summary>The requested plan if it fits the window; otherwise the one with the longest soak that does.</summary>
     public RollingPlan Plan { get; }
 
     public ExecutionTurns Turns => new(restart, Plan);

@@ -7,7 +7,7 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The runbook's sections on the disruption, on diverged nodes and on the plan's variants.</summary>
+/// <summary>The evidence page's sections with simulation results: how long the upgrade disrupts the network, whether nodes diverge, and how the plan's variants differ. A recovery "is over" if the network was back to normal before the runs ended.</summary>
 /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first.</param>
 internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes)
 {
@@ -51,28 +51,26 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
         RunbookResult[] choices =
             [.. outcomes.Where(outcome => outcome == Planned || outcome.Scenario.Choice.Length > 0)];
         int runCount = Planned.Runs.Count;
-        return new SheetPart("How long is the disruption?", string.Join(" ", choices.Select(DescribeRecovery))
-            + (choices.Any(choice => choice.Stuck > 0 && RecoveryOf(choice).IsOver)
-                ? " These are medians; a halt lasts far longer." : ""))
+        string answer = string.Join(" ", choices.Select(DescribeRecovery));
+        if (choices.Any(choice => choice.Stuck > 0 && RecoveryOf(choice).IsOver))
+            answer += " These are medians; a halt lasts far longer.";
+        string tailHeading = runCount < 10 ? "Maximum" : "90th percentile";
+        string[] headings = runCount == 1 ? ["In the one run"]
+            : [FormattableString.Invariant($"Median of {runCount} runs"), tailHeading];
+        return new SheetPart("How long is the disruption?", answer)
         {
             Table =
             [
-                ["As planned, delayed for", .. runCount == 1 ? (string[])["In the one run"] :
-                [
-                    FormattableString.Invariant($"Median of {runCount} runs"),
-                    runCount < 10 ? "Maximum" : "90th percentile",
-                ]],
-                .. ((ReadOnlySpan<(string, MetricDefinition)>)
-                [
-                    ("Finalization", DivergenceMetrics.FinalityNormalAfter),
-                    ("Execution", DivergenceMetrics.ExecutionNormalAfter),
-                    ("Sealing", DivergenceMetrics.SealingNormalAfter),
-                ]).ToArray().Select(IReadOnlyList<string> (layer) => runCount == 1
-                    ? [layer.Item1, Planned.MedianText(layer.Item2)]
-                    : [layer.Item1, Planned.MedianText(layer.Item2), Planned.TailText(layer.Item2)]),
+                ["As planned, delayed for", .. headings], Row("Finalization", DivergenceMetrics.FinalityNormalAfter),
+                Row("Execution", DivergenceMetrics.ExecutionNormalAfter),
+                Row("Sealing", DivergenceMetrics.SealingNormalAfter),
             ],
             IsSimulated = true,
         };
+
+        string[] Row(string stage, MetricDefinition delay) => runCount == 1
+            ? [stage, Planned.MedianText(delay)]
+            : [stage, Planned.MedianText(delay), Planned.TailText(delay)];
     }
 
     /// <summary>A sentence on how long execution is delayed and when the network is back to normal.</summary>
@@ -94,14 +92,21 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
         if (request.IsRollingDowngrade) return BuildDowngradePart();
         RunbookResult? diverged = outcomes.FirstOrDefault(outcome => outcome.Wrong.Count > 0);
         string runs = Words.Count(Planned.Runs.Count, "run");
-        string answer = diverged == Planned
-            ? "Yes, even if all goes as planned: execution nodes diverged in "
-                + FormattableString.Invariant(
-                    $"{Planned.Runs.Count(run => RunbookResult.DivergedIn(run).Any())} of {runs}.")
-            : Planned.Misjudged == 0 ? "No, if all goes as planned."
-            : FormattableString.Invariant($"No execution node, if all goes as planned. In {Planned.Misjudged} of ")
+        string answer = "No, if all goes as planned.";
+        if (diverged == Planned)
+        {
+            int divergedRuns = Planned.Runs.Count(run => RunbookResult.DivergedIn(run).Any());
+            answer = FormattableString.Invariant(
+                $"Yes, even if all goes as planned: execution nodes diverged in {divergedRuns} of {runs}.");
+        }
+        else if (Planned.Misjudged > 0)
+        {
+            answer = "No execution node, if all goes as planned. "
+                + FormattableString.Invariant($"In {Planned.Misjudged} of ")
                 + $"{runs} a verification node checked a chunk under the other version's rules and got an incorrect "
                 + "result. Sealing halts if that happens to all three verifiers of a chunk.";
+        }
+
         return new SheetPart("Does a node diverge?", answer)
         {
             Points = diverged is null || isCompressed ? []
@@ -147,10 +152,7 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
         RunbookResult[] others = [.. outcomes.Skip(1)];
         RunbookResult[] stuck = [.. others.Where(other => HaltShare(other) > HaltShare(Planned))];
         RunbookResult slowest = others.MaxBy(other => (!RecoveryOf(other).IsOver, RecoveryOf(other).Seconds))!;
-        List<string> sentences = [.. stuck.Select(result => $"{result.Scenario.If}, "
-            + (result.Runs.Where(RunbookResult.IsStuck).All(run => Cause.Of(run) is OutdatedNodes)
-                ? "the network still waits for stopped nodes at the end of "
-                : "finalization or sealing halts in ") + $"{HaltRisk.Runs(result.Halts)}.")];
+        List<string> sentences = [.. stuck.Select(DescribeHalts)];
         sentences.AddRange(VariantSymptoms());
         if (request.Strategy is NodeByNode && !isCompressed) sentences.AddRange(Overruns());
         if (!isCompressed && !stuck.Contains(slowest) && IsLonger(RecoveryOf(slowest), RecoveryOf(Planned)))
@@ -165,21 +167,31 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
                 ["Variant", "Runs that halted", .. DelayHeadings,
                     "Execution nodes that diverged in any run", "Runs with an incorrect seal",
                     .. IfActivating("Runs that activated")],
-                .. outcomes.Select(IReadOnlyList<string> (outcome) =>
-                [
-                    outcome == Planned ? "As planned" : outcome.Scenario.If,
-                    FormattableString.Invariant(
-                        $"{outcome.Runs.Count(RunbookResult.HasHalted)} of {outcome.Runs.Count}"),
-                    .. Delays(outcome),
-                    FormattableString.Invariant($"{outcome.Wrong.Select(start => start.Node)
-                        .Distinct().Count()}"),
-                    FormattableString.Invariant(
-                        $"{outcome.Runs.Count(Harm.IncorrectSeal.IsIn)} of {outcome.Runs.Count}"),
-                    .. IfActivating(FormattableString.Invariant($"{outcome.Activated} of {outcome.Runs.Count}")),
-                ]),
+                .. outcomes.Select(VariantRow),
             ],
             IsSimulated = true,
         };
+    }
+
+    private static string DescribeHalts(RunbookResult variant)
+    {
+        bool onlyWaits = variant.Runs.Where(RunbookResult.IsStuck).All(run => Cause.Of(run) is OutdatedNodes);
+        string effect = onlyWaits ? "the network still waits for stopped nodes at the end of"
+            : "finalization or sealing halts in";
+        return $"{variant.Scenario.If}, {effect} {HaltRisk.Runs(variant.Halts)}.";
+    }
+
+    private string[] VariantRow(RunbookResult outcome)
+    {
+        int divergedNodes = outcome.Wrong.Select(start => start.Node).Distinct().Count();
+        return
+        [
+            outcome == Planned ? "As planned" : outcome.Scenario.If, OfAll(outcome.Runs.Count(RunbookResult.HasHalted)),
+            .. Delays(outcome), FormattableString.Invariant($"{divergedNodes}"),
+            OfAll(outcome.Runs.Count(Harm.IncorrectSeal.IsIn)), .. IfActivating(OfAll(outcome.Activated)),
+        ];
+
+        string OfAll(int runs) => FormattableString.Invariant($"{runs} of {outcome.Runs.Count}");
     }
 
     /// <summary>A sentence for each variant that has a kind of symptom that the plan lacks.</summary>

@@ -6,7 +6,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The inputs of <c>flowsim brief</c>: the upgrade to plan and simulate.</summary>
+/// <summary>The inputs of <c>flowsim brief</c>: the upgrade to plan and simulate. The command's options come first, then what follows from them (the schedule and versions), the methods that set options, and the values of the network profile.</summary>
 /// <param name="Inventory">The nodes and their target version.</param>
 /// <param name="Strategy">The upgrade strategy.</param>
 /// <param name="Window">The time that operators have to restart their nodes.</param>
@@ -92,10 +92,10 @@ internal sealed record RunbookRequest(
         init;
     }
 
-    /// <summary>Whether the plan is an HCU by a drain.</summary>
+    /// <summary>Whether the plan is an HCU in which execution nodes wait at the height while the verifiers upgrade.</summary>
     internal bool Drains => Strategy is ByHeight && Timing.Drains;
 
-    /// <summary>Whether the runbook has the steps that prepare, restart and repair nodes.</summary>
+    /// <summary>Whether the runbook has the steps that prepare, restart and repair nodes; a spork's has not.</summary>
     internal bool HasNodeSteps => Strategy is not BySpork;
 
     /// <summary>Whether nodes leave a version one by one, which is then taken to be faulty.</summary>
@@ -130,15 +130,16 @@ internal sealed record RunbookRequest(
     /// <summary>A copy with the user's round-trip times and node placement.</summary>
     /// <param name="rtt">The file of round-trip times, relative to the results folder; null for the profile's.</param>
     /// <param name="placement">The share of nodes in each region, in millionths; null for the profile's.</param>
-    public RunbookRequest InNetwork(string? rtt, IEnumerable<(string Region, long Share)>? placement) => this with
+    public RunbookRequest InNetwork(string? rtt, IEnumerable<(string Region, long Share)>? placement)
     {
-        OwnNetwork = (rtt, placement) is (null, null) ? null : Yaml.Mapping(
-            ("rtt", rtt is null ? null : Yaml.Quoted(rtt)), ("placement", placement is null ? null : Yaml.Mapping() with
-            {
-                Entries = [.. placement.Select(place => new YamlEntry(Yaml.Quoted(place.Region),
-                    Yaml.Word(FormattableString.Invariant($"{place.Share / 1e6m}"))))],
-            })),
-    };
+        if (rtt is null && placement is null) return this with { OwnNetwork = null };
+        YamlMapping? shares = placement is null ? null : Yaml.Mapping() with { Entries = [.. placement.Select(Entry)] };
+        YamlScalar? rttFile = rtt is null ? null : Yaml.Quoted(rtt);
+        return this with { OwnNetwork = Yaml.Mapping(("rtt", rttFile), ("placement", shares)) };
+
+        static YamlEntry Entry((string Region, long Share) place) =>
+            new(Yaml.Quoted(place.Region), Yaml.Word(FormattableString.Invariant($"{place.Share / 1e6m}")));
+    }
 
     /// <summary>A copy for a release that changes the given share of chunks.</summary>
     /// <param name="option">The option that gives the share, for messages.</param>
@@ -233,12 +234,13 @@ internal sealed record Clock(string Moment, DateTime? At)
 {
     /// <summary>Parses a UTC time such as <c>2027-01-13 14:00</c>.</summary>
     /// <exception cref="ScenarioException">The text has another format.</exception>
-    public static DateTime? Read(string option, string? text) => text is null ? null
-        : DateTime.TryParseExact(
-            text, "yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out DateTime at)
-            ? at
-            : throw new ScenarioException(
-                $"{option}: '{text}' is not a UTC date and time such as \"2027-01-13 14:00\"");
+    public static DateTime? Read(string option, string? text)
+    {
+        if (text is null) return null;
+        if (DateTime.TryParseExact(
+            text, "yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out DateTime at)) return at;
+        throw new ScenarioException($"{option}: '{text}' is not a UTC date and time such as \"2027-01-13 14:00\"");
+    }
 
     /// <summary>Formats a time as a phrase: <c>at 14:00</c>, or <c>5 min after the height</c>.</summary>
     public string Text(SimDuration after) =>
@@ -259,8 +261,8 @@ internal sealed record Clock(string Moment, DateTime? At)
             return time.ToString(time.Date == at.Date ? "HH:mm" : "yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
         }
 
-        return after == SimDuration.Zero ? moment
-            : after < SimDuration.Zero ? $"{Words.Time(SimDuration.Zero - after)} before {moment}"
+        if (after == SimDuration.Zero) return moment;
+        return after < SimDuration.Zero ? $"{Words.Time(SimDuration.Zero - after)} before {moment}"
             : $"{RollingText.Duration(after)} after {moment}";
     }
 }

@@ -7,7 +7,7 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The results of the runs of one upgrade scenario.</summary>
+/// <summary>The runs of one runbook scenario, with the counts and times that the runbook reports. A run is stuck if it ends forked or halted. A node's start is manifest if the node then computed an incorrect result.</summary>
 internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Measurement> Runs)
 {
     /// <summary>The number of runs in which finalization halted or the chain forked.</summary>
@@ -48,7 +48,7 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
     public string MedianText(MetricDefinition metric) =>
         MedianOf(metric) is { } median ? Words.Pause(median.Value, median.Censoring) : "";
 
-    /// <summary>The number of runs in which a gate stopped the rollout.</summary>
+    /// <summary>The number of runs in which operators stopped the rollout after a failed check.</summary>
     internal int Stopped => Runs.Count(IsStopped);
 
     /// <summary>The median time until the network is back to normal. The metric leaves out collection, so a longer
@@ -104,7 +104,8 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
     private static bool IsHalted(Measurement run) => run.ForkedSince is not null
         || RunStalls.FindAll(run).Any(stall => stall.Stage is StalledStage.Finalization && RunStalls.EndsRun(stall));
 
-    /// <remarks>A measurement that a user's program made has only the metric, which leaves out 10 s.</remarks>
+    /// <summary>The seconds of a run's longest stall of finalization; null without one.</summary>
+    /// <remarks>A measurement from a user's program has no stalls, only the metric of lost time, which leaves out a tolerance of 10 s.</remarks>
     private static double? PauseOf(Measurement run)
     {
         if (Longest([run], StalledStage.Finalization) is { } stall) return stall.Length.Seconds.Value;

@@ -68,25 +68,34 @@ internal sealed record RunbookScenario(string Name, string If)
         BlockText.OfCommand(command, Advice, scenarios.Select(scenario => scenario.Scenario(request, nodes)),
             "protocol", "upgrade", "images", "initial", "rollouts", "recovery");
 
-    private YamlMapping Scenario(RunbookRequest request, string nodes) => Mapping(("name", Name),
-        ("question", Yaml.Quoted(
-            $"What is the impact of the change to {request.Inventory.To}?{(If.Length > 0 ? $" {If}." : "")}")),
-        ("profile", request.Profile), ("nodes", Yaml.Quoted(nodes)), ("network", request.OwnNetwork),
-        ("pipeline", Mapping(("clusters", request.Clusters == 1 ? 1 : null), ("switches", Mapping(
+    private YamlMapping Scenario(RunbookRequest request, string nodes)
+    {
+        bool isPlanItself = If.Length == 0;
+        string question = $"What is the impact of the change to {request.Inventory.To}?";
+        if (!isPlanItself) question += $" {If}.";
+        bool hasEmergencySealing = request.EmergencySealing ?? HasEmergencySealing;
+        YamlMapping switches = Mapping(
             ("ledger", HasLedgerService && request.LoadState is null ? "service" : "in-process"),
-            ("emergency-sealing", request.EmergencySealing ?? HasEmergencySealing ? EmergencyCases.OneNode : null))))),
-        ("processing", request.LoadState is { } time ? (Costs as YamlMapping ?? Mapping()).With("load-state", time)
-            : Costs),
-        ("faults", Faults), ("state", Compression is null ? request.FirstState(Length) : null),
-        (CompressionFormat.Key.Key, Compression is null ? null : CompressionFormat.Written(Compression)),
-        ("protocol", Mapping(("staking-views", Word($"{request.Lengths.StakingViews}") with
+            ("emergency-sealing", hasEmergencySealing ? EmergencyCases.OneNode : null));
+        YamlNode? processing = Costs;
+        if (request.LoadState is { } time) processing = (Costs as YamlMapping ?? Mapping()).With("load-state", time);
+        YamlScalar stakingViews = Word($"{request.Lengths.StakingViews}") with
         {
             Comment = "                # the DKG starts after these views",
-        }), ("governance", Upgrade.Governance))),
-        ("upgrade", UpgradeOf(request.Plan, request.IsRollingDowngrade)),
-        ("seeds", Seed is { } number ? List(number)
-            : FormattableString.Invariant($"1..{(If.Length == 0 ? request.Seeds : request.SeedsPerVariant)}")),
-        ("duration", Mapping(("time", Text(Length)))), ("sets", List(Mapping(("name", "base")))), ("may-halt", true));
+        };
+        int seedCount = isPlanItself ? request.Seeds : request.SeedsPerVariant;
+        return Mapping(("name", Name), ("question", Yaml.Quoted(question)), ("profile", request.Profile),
+            ("nodes", Yaml.Quoted(nodes)), ("network", request.OwnNetwork),
+            ("pipeline", Mapping(("clusters", request.Clusters == 1 ? 1 : null), ("switches", switches))),
+            ("processing", processing), ("faults", Faults),
+            ("state", Compression is null ? request.FirstState(Length) : null),
+            (CompressionFormat.Key.Key, Compression is null ? null : CompressionFormat.Written(Compression)),
+            ("protocol", Mapping(("staking-views", stakingViews), ("governance", Upgrade.Governance))),
+            ("upgrade", UpgradeOf(request.Plan, request.IsRollingDowngrade)),
+            ("seeds", Seed is { } seed ? List(seed) : FormattableString.Invariant($"1..{seedCount}")),
+            ("duration", Mapping(("time", Text(Length)))), ("sets", List(Mapping(("name", "base")))),
+            ("may-halt", true));
+    }
 
     /// <summary>
     /// The scenario's <c>upgrade</c> section, with one image per version, whatever the build suffix. Each node starts
@@ -109,16 +118,16 @@ internal sealed record RunbookScenario(string Name, string If)
                 Mapping(("name", FirstImage(node)), ("version", inventory.Current(node).ToString()))
                     with { Comment = "    # assumed not to diverge before the revert" }),
         ];
-        return Mapping(("images", images), ("initial", inventory.Nodes
-                .GroupBy(FirstImage, node => node.Name)
-                .Where(same => same.Key != ImageOf(trusted))
-                .Select(same => Mapping(("image", same.Key), ("of", UpgradePlan.Named(same))))))
+        IEnumerable<YamlMapping> initial = inventory.Nodes.GroupBy(FirstImage, node => node.Name)
+            .Where(same => same.Key != ImageOf(trusted))
+            .Select(same => Mapping(("image", same.Key), ("of", UpgradePlan.Named(same))));
+        return Mapping(("images", images), ("initial", initial))
             .With(Upgrade.Written(images, ImageOf(inventory.To), Text));
 
         bool IsNew(SemanticVersion version) =>
             isPreviousFaulty ? version.CompareTo(plan.Previous) != 0 : plan.IsLikeTarget(version);
 
-        // A drain leaves out nodes below the first image. The runbook includes them, and they execute as it does.
+        // A simulated drain ignores nodes whose version is below the first image's. The runbook includes them, so they start on that image.
         SemanticVersion FirstVersion(NodeSpec node) => Upgrade.Drain is not null && !Absent.Contains(node)
             && node.Role is Role.Execution or Role.Verification && inventory.Current(node).CompareTo(plan.Previous) < 0
             ? plan.Previous

@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The sections that lead from a stall or a failed node to its repair.</summary>
+/// <summary>The runbook's three sections for a stall or a failed node: what operators report, which repair fits each symptom, and the repair steps.</summary>
 internal static class StallSteps
 {
     public const string Question = "What if a node fails, or the network stalls?";
@@ -75,7 +75,7 @@ internal static class StallSteps
     }
 
     /// <summary>The row for a version that loses transactions before they reach a block; none unless the plan restarts
-    /// a role on their way.</summary>
+    /// access, collection or consensus nodes.</summary>
     private static IEnumerable<string[]> NotCollecting(RunbookRequest request)
     {
         Role[] roles = [.. ((Role[])[Role.Access, Role.Collection, Role.Consensus])
@@ -85,14 +85,13 @@ internal static class StallSteps
         string revert = $"Stop the rollout. Return the restarted {nodes} to {VersionToReturnTo(request)}, one at a time"
             + $"{(roles.Length > 1 ? " and in that order" : "")}, until transactions are sealed."
             + (roles.Contains(Role.Consensus) ? StopText.Keys(request.RestartRule) : "");
-        yield return
-        [
-            NoTransactions,
-            request.Strategy is ByHeight or AfterHeight
-                ? "Restart no access node that still runs, and ask for a fixed release. Do not roll back the upgrade."
-                : !request.Plan.IsDowngrade ? revert
-                : $"If that began before the downgrade, continue with the {nodes}. If it began later: {revert}",
-        ];
+        string remedy = revert;
+        if (request.Strategy is ByHeight or AfterHeight)
+            remedy = "Restart no access node that still runs, and ask for a fixed release. "
+                + "Do not roll back the upgrade.";
+        else if (request.Plan.IsDowngrade)
+            remedy = $"If that began before the downgrade, continue with the {nodes}. If it began later: {revert}";
+        yield return [NoTransactions, remedy];
     }
 
     /// <summary>The version to which a rollout's nodes return.</summary>

@@ -4,14 +4,13 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>When the <see cref="RestartRule"/> lets a step stop a node, and the cost if its role cannot spare it.
-/// </summary>
+/// <summary>The runbook's sentences on stopping a working node: when the <see cref="RestartRule"/> allows it, and what happens if the node is indispensable, meaning that its role cannot work without it.</summary>
 internal static class StopText
 {
     /// <summary>The roles whose nodes a backup stops.</summary>
     private static readonly Role[] BackedUp = [Role.Execution, Role.Verification];
 
-    /// <summary>The sentence for a step that stops working nodes of a role.</summary>
+    /// <summary>The condition for stopping working nodes of a role, such as "A working execution node stops only while two others work."</summary>
     public static string Condition(RestartRule rule, Role role) =>
         Limit(rule, role) + (role == Role.Consensus ? Keys(rule) : "");
 
@@ -23,7 +22,7 @@ internal static class StopText
     /// <summary>What opens a runbook if a step stops a node that its role cannot spare; otherwise empty.</summary>
     public static string Warning(RunbookRequest request) => RestartWarning(request) + BackupWarning(request);
 
-    /// <summary>The cost of the stops that only a repair makes; empty if their roles can spare a node.</summary>
+    /// <summary>A summary line on the indispensable nodes that only a repair would restart; empty if there are none.</summary>
     public static IEnumerable<(string Name, string Text)> OfRepairs(RunbookRequest request)
     {
         if (!request.HasNodeSteps) yield break;
@@ -91,7 +90,7 @@ internal static class StopText
         _ => throw new ArgumentOutOfRangeException(nameof(role)),
     };
 
-    /// <param name="network">How the sentence names the network.</param>
+    /// <summary>Why a role cannot spare the nodes: their weight, or the role's size.</summary>
     private static string WhyNeeded(IGrouping<Role, NodeSpec> needed, RunbookRequest request, string network)
     {
         Role role = needed.Key;

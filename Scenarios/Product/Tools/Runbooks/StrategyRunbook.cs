@@ -8,10 +8,7 @@ namespace FlowSim.Scenarios.Runbooks;
 internal sealed record RestartWindow(Role Role, SimDuration From, SimDuration Until);
 
 /// <summary>An operator task on upgrade day.</summary>
-/// <param name="Nodes">Which nodes, as a heading.</param>
-/// <param name="What">The action.</param>
-/// <param name="When">At what time or height.</param>
-/// <param name="Worked">The success check.</param>
+/// <param name="When">The time or height, in words.</param>
 internal sealed record OperatorTask(string Nodes, IReadOnlyList<Role> Roles, string What, string When, string Worked)
 {
     /// <summary>The plan step that this task describes.</summary>
@@ -22,7 +19,7 @@ internal sealed record OperatorTask(string Nodes, IReadOnlyList<Role> Roles, str
 }
 
 /// <summary>
-/// An upgrade strategy as <c>flowsim brief</c> plans it. To add one, derive a class and list it in <see cref="All"/>.
+/// An upgrade strategy as <c>flowsim brief</c> plans it: it supplies the restart schedule, the runbook's texts and the scenarios to simulate. The protected members help to build those. To add one, derive a class and list it in <see cref="All"/>.
 /// </summary>
 /// <param name="name">The strategy's name in scenarios.</param>
 /// <param name="moment">The name of the reference time, such as <c>the height</c>, from which all times are measured.
@@ -99,16 +96,15 @@ internal abstract class StrategyRunbook(string name, string moment)
     /// Which node starts which version, and when. By default, outdated nodes restart in their role's window.
     /// </summary>
     /// <exception cref="ScenarioException">The strategy cannot bring this fleet to the target.</exception>
-    internal virtual FleetSchedule PlanFor(RunbookRequest request) => new(request.Inventory,
-    request.Inventory.CommonVersion,
-    [
-        .. Duties(request).Where(window => window.From != window.Until).SelectMany(window =>
-            Restarts(request, request.Inventory.Older.Where(node => node.Role == window.Role),
-                window.From, window.Until)),
-    ]);
+    internal virtual FleetSchedule PlanFor(RunbookRequest request)
+    {
+        Inventory inventory = request.Inventory;
+        IEnumerable<PlanStep> steps = Duties(request).Where(window => window.From != window.Until).SelectMany(window =>
+            Restarts(request, inventory.Older.Where(node => node.Role == window.Role), window.From, window.Until));
+        return new FleetSchedule(inventory, inventory.CommonVersion, [.. steps]);
+    }
 
-    /// <summary>How the strategy compresses its scenarios; null if it cannot, and so gets
-    /// <see cref="RunbookRequest.Rehearsed"/> instead.</summary>
+    /// <summary>How the strategy compresses time in its scenarios; null if it cannot, so that a long window is simulated as a short one (<see cref="RunbookRequest.Rehearsed"/>).</summary>
     internal virtual BriefClock? ClockFor(RunbookRequest request) => null;
 
     /// <summary>

@@ -10,12 +10,13 @@ namespace FlowSim.Scenarios.Runbooks;
 internal static class SymptomSentences
 {
     /// <summary>A symptom with its runs: <c>sealing stalled for up to 4 min in 3 of 10 runs</c>.</summary>
-    public static string Clause(SharedSymptom symptom) => $"{SymptomText.Clause(symptom)} {Runs(symptom)}"
-        + (symptom.Worst.Cause is { Cause: not StallCause.NotIdentified and var cause }
-            ? $" (cause{(symptom.Each.All(runSymptom => runSymptom.Cause?.Cause == cause)
-                ? "" : " in the worst run")}: "
-                + $"{CauseText.Name(cause)})"
-            : "");
+    public static string Clause(SharedSymptom symptom)
+    {
+        string clause = $"{SymptomText.Clause(symptom)} {Runs(symptom)}";
+        if (symptom.Worst.Cause?.Cause is not { } cause || cause is StallCause.NotIdentified) return clause;
+        bool isCauseInAllRuns = symptom.Each.All(runSymptom => runSymptom.Cause?.Cause == cause);
+        return $"{clause} (cause{(isCauseInAllRuns ? "" : " in the worst run")}: {CauseText.Name(cause)})";
+    }
 
     /// <summary>One sentence on the symptoms under a condition; empty for none.</summary>
     /// <param name="condition">The sentence's opening, such as <c>If operators are slow</c>.</param>

@@ -11,10 +11,10 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <param name="After">How long after the height they end.</param>
 internal sealed record VerifierTiming(string Name, SimDuration Before, SimDuration After)
 {
-    /// <summary>The waits of a drain, which are the defaults of its key.</summary>
+    /// <summary>The default waits of a drain, as for the scenario key <c>drain</c>.</summary>
     public static readonly Upgrades.Drain DrainTimes = DrainFormat.Key.Read(Yaml.Mapping())!.Spec;
 
-    /// <summary>Restarts between the seal of the last old block and the execution nodes' upgrade.</summary>
+    /// <summary>The drain: execution nodes wait at the height, and verifiers restart once the last old block is sealed.</summary>
     public static readonly VerifierTiming Drain = new("drain", SimDuration.Zero, DrainTimes.Window) { Drains = true };
 
     private static readonly SimDuration Burst = SimDuration.FromSeconds(10);
@@ -31,14 +31,20 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     /// </summary>
     public bool IsScripted => Drains || Before + After <= Burst;
 
-    /// <summary>Whether the period begins once the last old block is sealed, and execution nodes wait for it.</summary>
+    /// <summary>Whether this is the <see cref="Drain"/>, whose period begins at that seal instead of at the height.</summary>
     public bool Drains { get; private init; }
 
     /// <summary>The timing in words, such as <c>within 10 s after the height</c>.</summary>
-    public string Text => Drains ? $"within {Words.Time(After)} after the last old seal, while execution waits"
-        : Before == SimDuration.Zero ? $"within {Words.Time(After)} after the height"
-        : After == SimDuration.Zero ? $"in the last {Words.Time(Before)} before the height"
-        : $"from {Words.Time(Before)} before the height to {Words.Time(After)} after it";
+    public string Text
+    {
+        get
+        {
+            if (Drains) return $"within {Words.Time(After)} after the last old seal, while execution waits";
+            if (Before == SimDuration.Zero) return $"within {Words.Time(After)} after the height";
+            if (After == SimDuration.Zero) return $"in the last {Words.Time(Before)} before the height";
+            return $"from {Words.Time(Before)} before the height to {Words.Time(After)} after it";
+        }
+    }
 
     /// <summary>The timing as an <c>upgrade-study</c> setting.</summary>
     public YamlMapping Written => Drains ? Yaml.Mapping((DrainFormat.Key.Key, Yaml.Mapping(("window", After))))
@@ -51,6 +57,7 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     public static IReadOnlyList<VerifierTiming> Candidates(RunbookRequest request) =>
     [
         Spread(SimDuration.Min(request.Window, LongestSpread)),
-        new("together", Burst, SimDuration.Zero), new("at-height", SimDuration.Zero, Burst), Drain,
+        new("together", Before: Burst, After: SimDuration.Zero),
+        new("at-height", Before: SimDuration.Zero, After: Burst), Drain,
     ];
 }

@@ -3,11 +3,7 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <summary>When the views of an epoch occur under the block-time controller. Times are in seconds on one clock.
 /// </summary>
 /// <remarks>A network that is off schedule runs at the controller's limit until it is back on schedule.</remarks>
-/// <param name="Now">When the network was observed.</param>
-/// <param name="View">The view at that time.</param>
-/// <param name="FinalView">The epoch's final view.</param>
 /// <param name="TargetEnd">The epoch's target end time.</param>
-/// <param name="Target">The target view time.</param>
 /// <param name="Fastest">The view time while the network is behind schedule.</param>
 /// <param name="Slowest">The view time while it is ahead.</param>
 internal sealed record ViewSchedule(

@@ -6,9 +6,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Shrinking;
 
-/// <summary>Why a node diverged, in terms that are independent of the network's size.</summary>
-/// <param name="Role">The node's role.</param>
-/// <param name="Kind">What happened to it.</param>
+/// <summary>Why a node diverged, in terms that are independent of the network's size, so that the shrinker can keep the cause.</summary>
+/// <param name="Kind">The event that led to it, such as an upgrade, a restart or a restore.</param>
 /// <param name="Group">Whether its image is new, and whether its execution state predates the activation.</param>
 internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Group)
 {
@@ -43,6 +42,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
         if (attempt.Scenario.Find("upgrade") is not YamlMapping upgrade
             || upgrade.Find("operators") is not YamlMapping operators
             || !operators.Entries.Any(IsRandom)) yield break;
+        // 'quiet-dkg' only restricts the random events, so it goes with them.
         YamlMapping withoutRandom = operators.With("quiet-dkg", null);
         withoutRandom = withoutRandom with { Entries = [.. withoutRandom.Entries.Where(entry => !IsRandom(entry))] };
         IReadOnlyList<DivergenceCase> all = attempt.Outcome.Record!.Measurement.Divergence!.Cases;
@@ -53,9 +53,11 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
                 YamlMapping[] acts = [.. all.Where(nodeCase => nodeCase.Node == diverged.Node
                     && nodeCase.BeganAt <= diverged.BeganAt).Select(nodeCase => ActOf(nodeCase, attempt))
                     .OfType<YamlMapping>().TakeLast(count)];
-                yield return attempt.Scenario.With("upgrade", upgrade
+                object?[] mistakes = [.. upgrade.Find("mistakes")?.Each ?? [], .. acts];
+                YamlMapping scripted = upgrade
                     .With("operators", withoutRandom.Entries.Count == 0 ? null : withoutRandom)
-                    .With("mistakes", (object?[])[.. upgrade.Find("mistakes")?.Each ?? [], .. acts]));
+                    .With("mistakes", mistakes);
+                yield return attempt.Scenario.With("upgrade", scripted);
             }
         }
 

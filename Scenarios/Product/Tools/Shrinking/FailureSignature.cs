@@ -73,12 +73,11 @@ internal abstract record FailureSignature
         if (BrokenChains.FailsBySeal(scenario, run)) return new SealedIncorrectly();
         if (Expected.FirstMissedBy(scenario, run) is not { } missed) return null;
         CensoredValue? measured = missed.Limit.ValueOf(run);
-        return new Missed(missed.Metric, MissOf(missed, measured), measured?.Censoring, run.Halted is not null)
+        SharedSymptom? gravest = missed.Limit.SymptomsIn([run]).FirstOrDefault();
+        return new Missed(missed.Metric, MissOf(missed, measured), measured?.Censoring, IsStill: run.Halted is not null)
         {
-            MostSevere = missed.Limit.SymptomsIn([run]) is [var mostSevere, ..] ? mostSevere.Kind : null,
-            Bottleneck = missed.Limit.SymptomsIn([run]) is [{ Kind: SymptomKind.Overload } overload, ..]
-                ? overload.Worst.Cause!.Cause
-                : null,
+            MostSevere = gravest?.Kind,
+            Bottleneck = gravest?.Kind is SymptomKind.Overload ? gravest.Worst.Cause!.Cause : null,
         };
     }
 
@@ -86,9 +85,10 @@ internal abstract record FailureSignature
     public static FailureSignature Of(Exception broken) => new Broke(
         (broken as InvariantViolation)?.Oracle ?? (broken.InnerException ?? broken).GetType().Name);
 
-    private static Miss MissOf(Expectation expected, CensoredValue? measured) =>
-        measured is not { Value: var value } ? Miss.Unmeasured
-        : value < expected.Min ? Miss.Below
-        : value > expected.Max ? Miss.Above
-        : Miss.Open;
+    private static Miss MissOf(Expectation expected, CensoredValue? measured)
+    {
+        if (measured is not { Value: var value }) return Miss.Unmeasured;
+        if (value < expected.Min) return Miss.Below;
+        return value > expected.Max ? Miss.Above : Miss.Open;
+    }
 }

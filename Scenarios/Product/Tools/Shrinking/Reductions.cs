@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Shrinking;
 
-/// <summary>The shrinker's reductions; each lists smaller candidate scenarios.</summary>
+/// <summary>The shrinker's reductions; each lists smaller candidate scenarios. They select YAML nodes by regular expressions on paths such as <c>/faults[]/crash/count</c>, where <c>[]</c> is any item of a list.</summary>
 internal static class Reductions
 {
     /// <summary>
@@ -14,10 +14,7 @@ internal static class Reductions
         @"^/((faults|liars|set-config)\[\]|outages|upgrade|(parameters|network|processing)/[^/]+|sets\[\]/(?!name)[^/]+"
         + @"|pipeline/(behaviours\[\]|switches/[^/]+)|protocol/(governance|members)\[\])$");
 
-    /// <summary>
-    /// Matches YAML paths that <c>RemoveOne</c> never removes: node counts, limits on a node selection, and the
-    /// parameter set, whose name identifies the run.
-    /// </summary>
+    /// <summary>Matches the paths that are never removed: node counts, limits on a node selection, and the parameter set, whose name identifies the run.</summary>
     private static readonly Regex Unremovable =
         new(@"^/nodes|/(role|region|operator|count|share)$|^/sets(\[\]|\[\]/name)?$");
 
@@ -54,7 +51,7 @@ internal static class Reductions
         return scenario;
     }
 
-    /// <summary>Removes any one element, except those that <c>Unremovable</c> matches.</summary>
+    /// <summary>Removes any one element, except those that <see cref="Unremovable"/> matches.</summary>
     private static IEnumerable<YamlMapping> RemoveOne(YamlMapping scenario) =>
         Edits.Without(scenario, path => !Unremovable.IsMatch(path));
 
@@ -77,18 +74,19 @@ internal static class Reductions
     private static IEnumerable<YamlMapping> FewerNodes(YamlMapping scenario) =>
         Scaled(scenario, (path, _) => NodeCountPath.IsMatch(path));
 
-    /// <summary>Scales down times, views and heights, except those that <c>NoSize</c> matches.</summary>
+    /// <summary>Scales down times, views and heights, except those that <see cref="NoSize"/> matches.</summary>
     private static IEnumerable<YamlMapping> ScaleDownTimes(YamlMapping scenario) =>
         Scaled(scenario, (path, text) => !NoSize.IsMatch(path) && (TimingPath.IsMatch(path) || Amounts.IsTime(text)));
 
     /// <summary>Selects nodes by count instead of by share or by name, since those require a large network.</summary>
     private static IEnumerable<YamlMapping> SelectByCount(YamlMapping scenario) => Edits.One(scenario, (_, node) =>
-        node is not YamlMapping choice ? []
-            : choice.Find("share") is not null
-                ? Counts.Select(count => choice.With("share", null).With("count", Yaml.Word(count)))
-            : choice.Find("nodes") is YamlList { Items.Count: var named }
-                ? NodesFormat.Roles.Select(role => Choice(role.Name, named))
-            : []);
+    {
+        if (node is not YamlMapping selector) return [];
+        if (selector.Find("share") is not null)
+            return Counts.Select(count => selector.With("share", null).With("count", Yaml.Word(count)));
+        if (selector.Find("nodes") is not YamlList names) return [];
+        return NodesFormat.Roles.Select(role => Choice(role.Name, names.Items.Count));
+    });
 
     private static YamlMapping Choice(string role, int count) => Yaml.Mapping(("role", Yaml.Word(role)),
         ("count", Yaml.Word(count.ToString(CultureInfo.InvariantCulture))));
@@ -159,6 +157,7 @@ internal static class Edits
     private static bool IsEmpty(YamlNode node) =>
         node is YamlMapping { Entries.Count: 0 } or YamlList { Items.Count: 0 };
 
+    /// <summary>A copy with one item replaced, or removed if the replacement is null.</summary>
     private static IReadOnlyList<T> With<T>(IReadOnlyList<T> all, int index, T? other)
         where T : class => [.. all.Take(index), .. other is null ? [] : (T[])[other], .. all.Skip(index + 1)];
 }
@@ -187,13 +186,11 @@ internal static class Amounts
     }
 
     /// <summary>A round amount near a fraction of the given one; other text is unchanged.</summary>
-    /// <param name="part">The fraction.</param>
-    /// <param name="roundsUp">Whether to round up instead of down.</param>
     public static string Part(string text, decimal part, bool roundsUp)
     {
         if (text.Split("..") is [var from, var until])
             return $"{Part(from, part, roundsUp)}..{Part(until, part, roundsUp)}";
-        if (Parse(text) is not ( > 0 and var number, var unit)) return text;
+        if (Parse(text) is not var (number, unit) || number <= 0) return text;
         decimal wanted = number * part;
         decimal[] round = [.. Below(number), number];
         return Text(roundsUp ? round.First(value => value >= wanted) : round.Last(value => value <= wanted), unit);
@@ -214,6 +211,7 @@ internal static class Amounts
             : null;
     }
 
+    /// <summary>For 25: 0, 1, 2, 3, 4, 5, 7, 10 and 20.</summary>
     private static IEnumerable<decimal> Below(decimal number)
     {
         if (number > 0) yield return 0;

@@ -27,16 +27,19 @@ internal static class ShrinkInput
     public static YamlMapping Build(InputFile file, PlannedRun run, string question)
     {
         Scenario scenario = run.Scenario;
-        if (scenario is not ({ Map: null, Grid: null } or { Arms.Count: > 0 }))
+        // An upgrade study may expand to a grid too, but its arms can be extracted.
+        bool isMapOrGrid = scenario.Map is not null || scenario.Grid is not null;
+        if (isMapOrGrid && scenario.Arms.Count == 0)
             throw new ScenarioException($"{scenario.Name} is a map or a grid; copy the failing cell into a scenario of "
                 + "its own and shrink that");
         StudyArm? arm = scenario.Arms.FirstOrDefault(studyArm => studyArm.Set == run.Set.Name);
         YamlMapping written = SweepLines.SpeltOut(LoneVariant.Build(file, scenario), scenario);
         if (arm is not null) written = ExtractArm(written, arm);
         YamlMapping source = arm is null ? LoneScenario.Read(file, scenario) : written;
-        WrittenSet set = Overrides.Under(ScenarioFormat.Section.Read(source).Sets
-            .First(set => arm is not null || set.Name == run.Set.Name), scenario.VariantLayers.Above);
-        set = set.Overridden(run.Set.EditedLists!);
+        // An extracted arm has only one set. The run's set also gets the overrides of its variant, and its edited lists.
+        WrittenSet ownSet = ScenarioFormat.Section.Read(source).Sets
+            .First(candidate => arm is not null || candidate.Name == run.Set.Name);
+        WrittenSet set = Overrides.Under(ownSet, scenario.VariantLayers.Above).Overridden(run.Set.EditedLists!);
         foreach (string key in ComparisonKeys) written = written.With(key, null);
         // Move the set's faults and network to the scenario, where the reductions look for them.
         written = run.Set.InjectedFaults?.Into(written) ?? written;
@@ -55,8 +58,7 @@ internal static class ShrinkInput
             .With("expect", Expectations(written.Find("expect"), set.Name).Where(mapping => CanMeasure(run, mapping)));
     }
 
-    /// <summary>Writes out the window that a run shares with the other sets, if it would derive another alone.
-    /// </summary>
+    /// <summary>Adds the scenario's divergence window explicitly, if an expectation needs it and the run alone would derive another one.</summary>
     private static YamlMapping WithSharedWindow(YamlMapping written, PlannedRun run)
     {
         Scenario scenario = run.Scenario;
@@ -70,8 +72,7 @@ internal static class ShrinkInput
             : written.With(DivergenceWindowFormat.Key.Key, DivergenceWindowFormat.Written(shared));
     }
 
-    /// <summary>A bound may be meant for other sets. A scenario whose only run cannot measure it would be refused.
-    /// </summary>
+    /// <summary>Whether the run has an expectation's metric. If not, the expectation is meant for other sets, and would make the standalone scenario invalid.</summary>
     private static bool CanMeasure(PlannedRun run, YamlMapping expectation) =>
         MetricCatalogue.Lacking(ExpectationFormat.Section.Read(expectation).Limit.Metric, run.Spec) is null;
 
@@ -120,12 +121,14 @@ internal static class ShrinkInput
     }
 
     /// <summary>The run's parameter set as YAML. A set from a sweep is renamed, as its name may be invalid.</summary>
-    private static YamlMapping Set(WrittenSet set, YamlNode? written) => Yaml.Mapping(
-        ("name", set.Name == SetFormat.DefaultName
-            || written?.Each.OfType<YamlMapping>().Any(mapping => mapping.Find("name")?.At == set.NameAt.At) == true
-                ? set.Name
-                : "swept")).With((set with { Epoch = null, Counts = Yaml.Mapping() }).Sections)
-        .With(set.Parameters);
+    private static YamlMapping Set(WrittenSet set, YamlNode? written)
+    {
+        bool isListedInFile =
+            written?.Each.OfType<YamlMapping>().Any(listed => listed.Find("name")?.At == set.NameAt.At) == true;
+        string name = isListedInFile || set.Name == SetFormat.DefaultName ? set.Name : "swept";
+        return Yaml.Mapping(("name", name)).With((set with { Epoch = null, Counts = Yaml.Mapping() }).Sections)
+            .With(set.Parameters);
+    }
 
     /// <summary>The expectations on single runs of the parameter set, under any of its names.</summary>
     private static IEnumerable<YamlMapping> Expectations(YamlNode? written, params string[] names) =>

@@ -24,7 +24,6 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, Cancellati
     /// <summary>Runs that exceeded an event budget, with that budget.</summary>
     private readonly Dictionary<string, long> exceededBudgets = [];
 
-    /// <summary>The number of runs simulated so far.</summary>
     public int Runs { get; private set; }
 
     /// <summary>Why the last invalid scenario was refused; null if none was.</summary>
@@ -75,7 +74,7 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, Cancellati
         {
             RunRecord record = RunWork.Simulate(run, [.. OracleCatalogue.All(run.Spec), stops],
                 hooks with { Queue = () => queue }, stop.Token);
-            return CreateOutcome(record.Compact(), null);
+            return CreateOutcome(record.Compact(), broken: null);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -84,7 +83,7 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, Cancellati
         catch (Exception broken) when (broken is not (OperationCanceledException or OutOfMemoryException
             or HotStuff.RuleException))
         {
-            return CreateOutcome(null, broken);
+            return CreateOutcome(record: null, broken);
         }
 
         TrialOutcome CreateOutcome(RunRecord? record, Exception? broken) =>
@@ -99,7 +98,6 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, Cancellati
 /// <param name="stop">Ends the run.</param>
 internal sealed class MeteredQueue(IEventQueue queue, long maxEvents, CancellationTokenSource stop) : IEventQueue
 {
-    /// <summary>Events so far.</summary>
     public long Taken { get; private set; }
 
     /// <summary>Message arrivals so far, including those at offline nodes.</summary>
@@ -173,7 +171,8 @@ internal sealed record Attempt(YamlMapping Scenario, PlannedRun Run, TrialOutcom
     private string MissedLine(Measurement run)
     {
         Expectation missed = Expected.FirstMissedBy(Run.Scenario, run)!;
-        return Expected.Missed(Run.Scenario with { Expectations = [missed] }, [run])[0][$"{missed.At}: ".Length..];
+        string line = Expected.Missed(Run.Scenario with { Expectations = [missed] }, [run])[0];
+        return line[$"{missed.At}: ".Length..];
     }
 }
 

@@ -18,7 +18,6 @@ namespace FlowSim.Scenarios.Storage;
 /// <param name="Sources">That build's fingerprint.</param>
 internal sealed partial record Bundle(string Scenario, int Runs, int Planned, string BuildName, string Sources)
 {
-    /// <summary>The manifest's file name.</summary>
     public const string Name = "bundle.txt";
 
     private const string Family = "flowsim-bundle/";
@@ -68,13 +67,15 @@ internal sealed partial record Bundle(string Scenario, int Runs, int Planned, st
         Match facts = Facts().Match(text);
         if (!facts.Success) return null;
         SortedDictionary<string, string> sums = new(StringComparer.Ordinal);
-        foreach (Match sum in Sum().Matches(text)) sums[sum.Groups[2].Value] = sum.Groups[1].Value;
-        return new Bundle(facts.Groups[1].Value, int.Parse(facts.Groups[2].Value, CultureInfo.InvariantCulture),
-            int.Parse(facts.Groups[3].Value, CultureInfo.InvariantCulture), facts.Groups[4].Value,
-            facts.Groups[5].Value)
+        foreach (Match line in Sum().Matches(text)) sums[line.Groups["path"].Value] = line.Groups["hash"].Value;
+        return new Bundle(Field("scenario"), Number("runs"), Number("planned"), Field("program"), Field("sources"))
         {
             Sums = sums,
         };
+
+        string Field(string name) => facts.Groups[name].Value;
+
+        int Number(string name) => int.Parse(Field(name), CultureInfo.InvariantCulture);
     }
 
     /// <summary>Whether the text is a manifest in another format version.</summary>
@@ -102,10 +103,11 @@ internal sealed partial record Bundle(string Scenario, int Runs, int Planned, st
         content.Write(bytes);
     }
 
-    [GeneratedRegex(@"\A# format: " + Format + @"\n# scenario: (.+)\n# runs: (\d{1,9}) of (\d{1,9})\n"
-        + @"# program: (.+)\n# sources: ([0-9a-f]{64})\n")]
+    [GeneratedRegex(@"\A# format: " + Format + @"\n# scenario: (?<scenario>.+)\n"
+        + @"# runs: (?<runs>\d{1,9}) of (?<planned>\d{1,9})\n"
+        + @"# program: (?<program>.+)\n# sources: (?<sources>[0-9a-f]{64})\n")]
     private static partial Regex Facts();
 
-    [GeneratedRegex("^([0-9a-f]{64})  (.+)$", RegexOptions.Multiline)]
+    [GeneratedRegex("^(?<hash>[0-9a-f]{64})  (?<path>.+)$", RegexOptions.Multiline)]
     private static partial Regex Sum();
 }

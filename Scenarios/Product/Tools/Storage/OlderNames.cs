@@ -7,9 +7,7 @@ using FlowSim.Scenarios.Regression;
 namespace FlowSim.Scenarios.Storage;
 
 /// <summary>Finds the scenario, set and seed of runs cached by another FlowSim build.</summary>
-/// <remarks>It first looks up a run's trace digest in exported tables and baseline files. It then reads the run names
-/// that builds store, and the stored plans. Last, it matches run ids with the runs that scenario files
-/// plan.</remarks>
+/// <remarks>A record has only an id, the hash of its inputs, and so needs a name (a <see cref="RunKey"/>) from elsewhere. The constructor first looks up a run's trace digest in exported tables and baseline files. It then reads the run names that builds store, and the stored plans. Last, it matches run ids with the runs that scenario files plan.</remarks>
 internal sealed class OlderNames
 {
     private readonly string results;
@@ -19,8 +17,6 @@ internal sealed class OlderNames
     private readonly Dictionary<RunKey, HashSet<string>> digests = [];
     private readonly List<string> sets;
 
-    /// <param name="results">The results folder.</param>
-    /// <param name="build">The build's stored records.</param>
     /// <param name="files">The scenario files that its runs may come from.</param>
     public OlderNames(string results, StoredBuild build, StoredScenarioFiles files)
     {
@@ -66,24 +62,29 @@ internal sealed class OlderNames
     /// </summary>
     public IEnumerable<(UInt128 Id, RunKey Key)> WithOwnRules(ScenarioFile file, IReadOnlyList<PlannedRun> plan)
     {
-        ILookup<bool, PlannedRun> hasRule = plan.ToLookup(run => OwnRules.Select(run).Length > 0);
-        if (!OldPlanning.StoredNoPlans || !hasRule[true].Any()) return [];
+        PlannedRun[] withRules = [.. plan.Where(HasOwnRule)];
+        if (!OldPlanning.StoredNoPlans || withRules.Length == 0) return [];
         ILookup<RunKey, UInt128> storedIds = new NameFiles(results).Parse(build.Hash)
             .ToLookup(entry => entry.Key, entry => entry.Id);
         ILookup<RunKey, RunRecord> recordsByKey = build.Records.SelectMany(FindAll, (record, key) => (record, key))
             .ToLookup(entry => entry.key, entry => entry.record);
-        PlannedRun[] others = [.. hasRule[false].Where(run => IdsOf(run.Key).Any())];
+        PlannedRun[] others = [.. plan.Where(run => !HasOwnRule(run) && IdsOf(run.Key).Any())];
         bool isSameScenario = others.Length > 0
             ? others.All(run => build.IdsOf(run).Intersect(IdsOf(run.Key)).Any())
             : files.IsUnedited(file, plan[0].Scenario.Name);
-        return isSameScenario ? hasRule[true].SelectMany(run => IdsOf(run.Key), (run, id) => (id, run.Key)) : [];
+        return isSameScenario ? withRules.SelectMany(run => IdsOf(run.Key), (run, id) => (id, run.Key)) : [];
 
-        IEnumerable<UInt128> IdsOf(RunKey key) => storedIds.Contains(key) ? storedIds[key]
-            : digests.GetValueOrDefault(key)?.Count == 1 ? recordsByKey[key].Select(record => RunId.Short(record.Id))
-            : [];
+        static bool HasOwnRule(PlannedRun run) => OwnRules.Select(run).Length > 0;
+
+        IEnumerable<UInt128> IdsOf(RunKey key)
+        {
+            if (storedIds.Contains(key)) return storedIds[key];
+            bool isUnambiguous = digests.GetValueOrDefault(key)?.Count == 1;
+            return isUnambiguous ? recordsByKey[key].Select(record => RunId.Short(record.Id)) : [];
+        }
     }
 
-    /// <summary>The position of a set among those of its scenario; the baseline set is first.</summary>
+    /// <summary>A run's sort key: its set's position in the scenario. Sets that the file no longer has come last.</summary>
     private (bool IsGone, int Index) PositionOf(RunKey run)
     {
         int position = ScenarioOf(run.Scenario)?.Sets.Select(set => set.Name).ToList().IndexOf(run.Set) ?? -1;
@@ -134,11 +135,12 @@ internal sealed class OlderNames
         foreach (IGrouping<string, (RunRecord Record, RunKey Key)> scenario in
             source.GroupBy(entry => entry.Key.Scenario))
         {
-            if (scenario.GroupBy(entry => entry.Key, entry => entry.Record.Digest).Any(run =>
-                run.Distinct().Count() > 1
-                || digests.GetValueOrDefault(run.Key)?.Contains(run.First()) == false)) continue;
+            if (scenario.GroupBy(entry => entry.Key, entry => entry.Record.Digest).Any(IsAmbiguous)) continue;
             foreach ((RunRecord record, RunKey key) in scenario) Add(record, key);
         }
+
+        bool IsAmbiguous(IGrouping<RunKey, string> newDigests) => newDigests.Distinct().Count() > 1
+            || digests.GetValueOrDefault(newDigests.Key)?.Contains(newDigests.First()) == false;
     }
 
     /// <summary>

@@ -5,7 +5,6 @@ namespace FlowSim.Scenarios.Storage;
 
 /// <summary>Shows, compares and exports runs cached by another FlowSim build. They are attributed to that build and
 /// never mixed with other builds' runs.</summary>
-/// <param name="results">The results folder.</param>
 /// <param name="output">Receives the tables.</param>
 /// <param name="error">Receives warnings about unreadable records.</param>
 internal sealed class OlderRuns(string results, TextWriter output, TextWriter error)
@@ -14,8 +13,6 @@ internal sealed class OlderRuns(string results, TextWriter output, TextWriter er
     internal string? Source { get; init; }
 
     /// <summary>Shows a build's runs by scenario, and writes their reports.</summary>
-    /// <param name="build">The build's fingerprint.</param>
-    /// <param name="files">Its stored files.</param>
     public int Show(string build, IReadOnlyList<StoredFile> files) => Read(build, files, stored =>
     {
         StoredScenarioFiles sources = new(results, stored, Source);
@@ -25,9 +22,10 @@ internal sealed class OlderRuns(string results, TextWriter output, TextWriter er
         foreach (StoredVersion version in StoredVersion.All(stored, sources, names))
         {
             reports.Write(version);
-            // A match by name is not certain enough to be stored.
-            if (OldPlanning.StoredNoPlans && !OldPlanning.HasUnknownRunIds
-                && version.Scenario?.PlanToStore(names) is { } plan) new PlanFiles(results, build).Write(plan);
+            // If the build stored no plans, store the one that was just recovered, unless its runs were matched only by name, which is not certain enough.
+            bool storesPlan = OldPlanning.StoredNoPlans && !OldPlanning.HasUnknownRunIds;
+            if (storesPlan && version.Scenario?.PlanToStore(names) is { } plan)
+                new PlanFiles(results, build).Write(plan);
         }
 
         reports.WriteRest();
@@ -37,7 +35,7 @@ internal sealed class OlderRuns(string results, TextWriter output, TextWriter er
         return reports.HasFailed ? ExitCode.InputOutputFailure : ExitCode.Ok;
     });
 
-    /// <summary>A build's runs whose scenario, set and seed are known, from one version of each scenario.</summary>
+    /// <summary>A build's runs whose scenario, set and seed are known, from the likeliest version of each scenario.</summary>
     internal Measurement[] Named(string build, IReadOnlyList<StoredFile> files) => Read(build, files, stored =>
     {
         StoredScenarioFiles sources = new(results, stored, Source);
@@ -45,7 +43,7 @@ internal sealed class OlderRuns(string results, TextWriter output, TextWriter er
             .Where(version => version.Number == 1).SelectMany(version => version.Runs).ToArray();
     });
 
-    /// <summary>Loads a build's runs, and uses them while files are planned as its release planned them.</summary>
+    /// <summary>Loads a build's runs and passes them to a function, during which scenario files are planned by the rules of that build's release.</summary>
     private T Read<T>(string build, IReadOnlyList<StoredFile> files, Func<StoredBuild, T> use)
     {
         StoredBuild stored = new(results, build, files, error);

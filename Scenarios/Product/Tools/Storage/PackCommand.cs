@@ -20,7 +20,7 @@ internal sealed class PackCommand(string file, string results, TextWriter output
 {
     private readonly RecordStore store = RecordStore.In(results, line => error.Write(line + "\n"));
 
-    /// <summary>Writes the zip.</summary>
+    /// <summary>Finds the runs that the file and its <c>tune</c> searches plan, and zips the cached ones with the inputs, the runs' names and the plans.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     /// <exception cref="ScenarioException">There is nothing to pack, or the destination is invalid.</exception>
     public int Run(string zip)
@@ -47,10 +47,14 @@ internal sealed class PackCommand(string file, string results, TextWriter output
                select (run.Id, record.Digest, run.Key),
         ];
         string[] cachedIds =
-            [.. named.Select(run => run.Id).Union(trials.Where(id => store.Find(id, default) is not null))];
-        string[] records = [.. cachedIds.Union(Controls.Derive(written).Select(control => control.Id))
-            .Select(store.PathOf).Concat(plannedIds.Select(store.ViolationPathOf)).Where(File.Exists)
-            .Concat(ShardFile.With(store.Folder, cachedIds).Select(file => file.Path))];
+            [.. named.Select(run => run.Id).Union(trials.Where(id => store.Find(id, key: default) is not null))];
+        IEnumerable<string> runPaths =
+            cachedIds.Union(Controls.Derive(written).Select(control => control.Id)).Select(store.PathOf);
+        string[] records =
+        [
+            .. runPaths.Concat(plannedIds.Select(store.ViolationPathOf)).Where(File.Exists),
+            .. ShardFile.With(store.Folder, cachedIds).Select(shard => shard.Path),
+        ];
         if (records.Length == 0)
             throw new ScenarioException($"{results} has no runs of {file} by this build. "
                 + $"Simulate them first: {CommandHint.Executable} run {Quote.Argument(file)}"
@@ -93,6 +97,7 @@ internal sealed class PackCommand(string file, string results, TextWriter output
         if (searches.Length == 0) yield break;
         string name = Path.GetFileName(ReportPlace.Find(results, file)!.Newest);
         string folder = $"{bundle.Results}/{name}";
+        // A report folder's made.txt names the scenario file that it belongs to.
         yield return ($"{folder}/made.txt", () => Encoding.UTF8.GetBytes($"../{Path.GetFileName(file)}\n"));
         foreach (SavedSearch search in searches)
         {

@@ -4,16 +4,16 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Storage;
 
-/// <summary>Finds the plans of a scenario's stored runs, one version of the scenario at a time.</summary>
-/// <param name="name">The scenario's name in its file.</param>
+/// <summary>Finds the plans behind another build's runs of a scenario. The scenario may have been edited between runs, so each call yields one version of it.</summary>
+/// <remarks>A candidate is a stored plan, or a scenario file that is planned again. It covers the runs whose trace digests it has.</remarks>
 internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, OlderNames names, string name)
 {
     private readonly HashSet<string?> usedFiles = [];
     private readonly List<StoredPlan> plans = [.. build.Plans.Where(plan => plan.Name == name)];
 
     /// <summary>
-    /// The likeliest remaining version that has some of the runs; null if none does. A later candidate replaces a match
-    /// only if it has the same runs and more. Stored strata are never replaced by newly planned ones.
+    /// The likeliest remaining version that has some of the runs; null if none does. A later candidate replaces the best
+    /// only if it covers the same runs and more. A rare-cause study's stored strata are never replaced by newly planned ones.
     /// </summary>
     /// <param name="named">Stored runs of the scenario, in the base case and in any variants.</param>
     public StoredScenario? Next(IReadOnlyList<Measurement> named)
@@ -24,17 +24,19 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
             files.All.Where(scenarioFile => !usedFiles.Contains(scenarioFile.Name) && HasScenario(scenarioFile)))
         {
             foreach (StoredPlan plan in plans.Where(plan => plan.Matches(file))) OfferStored(plan, file.Name);
-            if (covered.Count < wanted.Count && best is not { Stored: not null, IsStratified: true }
+            bool hasStoredStrata = best is { Stored: not null, IsStratified: true };
+            if (covered.Count < wanted.Count && !hasStoredStrata
                 && StoredScenarioFiles.OrNothing(() => PlannedAgain(file, named)) is { } found)
                 Offer(found.Digests, () => found, winsTie: false);
             isGiven = best is not null && ReferenceEquals(file, files.Given);
             if (isGiven || covered.Count == wanted.Count) break;
         }
 
-        // The file of these plans was edited or removed.
+        // Try the plans whose file was edited or removed. The user's own file wins, unless only a plan has the strata.
         foreach (StoredPlan plan in plans)
         {
-            if (best?.Stored is null && (!isGiven || best!.IsStratified)) OfferStored(plan, source: null);
+            bool isSettled = best?.Stored is not null || (isGiven && !best!.IsStratified);
+            if (!isSettled) OfferStored(plan, source: null);
         }
 
         usedFiles.Add(best?.Source);
@@ -52,8 +54,8 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
         void Offer(IEnumerable<string> digests, Func<StoredScenario> load, bool winsTie)
         {
             HashSet<string> offered = new(digests.Where(wanted.Contains));
-            if ((winsTie ? offered.IsSupersetOf(covered) : offered.IsProperSupersetOf(covered))
-                && StoredScenarioFiles.OrNothing(load) is { } scenario) (best, covered) = (scenario, offered);
+            bool isBetter = winsTie ? offered.IsSupersetOf(covered) : offered.IsProperSupersetOf(covered);
+            if (isBetter && StoredScenarioFiles.OrNothing(load) is { } scenario) (best, covered) = (scenario, offered);
         }
     }
 

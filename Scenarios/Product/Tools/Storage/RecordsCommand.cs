@@ -5,8 +5,7 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Storage;
 
-/// <summary>The verb <c>records</c>: lists a results folder's cached runs by build, and prunes unused ones.</summary>
-/// <param name="results">The results folder.</param>
+/// <summary>The <c>records</c> command: lists a results folder's cached runs by build, and prunes unused ones.</summary>
 /// <param name="keep">Fingerprint prefixes of the builds to keep, besides this one.</param>
 /// <param name="output">Receives the table.</param>
 /// <param name="error">Receives errors.</param>
@@ -31,7 +30,6 @@ internal sealed class RecordsCommand(
     }
 
     /// <summary>Lists the records, and optionally prunes them.</summary>
-    /// <param name="isPruned">Whether to prune.</param>
     /// <param name="shown">The fingerprint prefix of a build whose runs to show instead; null for none.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     /// <exception cref="ScenarioException">A requested build has no records; nothing was deleted.</exception>
@@ -76,6 +74,7 @@ internal sealed class RecordsCommand(
     private BuildRecords[] ListBuilds() =>
     [
         .. RecordStore.In(results, _ => { }).Files()
+            // Files of an unknown build form two groups: damaged ones, and those in a newer format.
             .GroupBy(file => (file.Build, file is { Build: "", IsNewer: true }))
             .Select(group => new BuildRecords(group.Key.Build, [.. group])).OrderByDescending(group => group.UsedAt)
             .ThenBy(group => group.Build, StringComparer.Ordinal),
@@ -97,14 +96,15 @@ internal sealed class RecordsCommand(
                 Size(build.Files), $"{build.UsedAt:yyyy-MM-dd HH:mm}",
                 WhyKept(build, recent) is { } why ? $"kept: {why}" : "deleted",
             ]),
-        ], []);
+        ], Notes: []);
 
-    private string? WhyKept(BuildRecords build, DateTime recent) =>
-        build.Build == Build.Hash ? "this build"
-        : keep.Any(build.IsNamed) ? "--keep"
-        : build.Files.Any(file => file.IsNewer) ? "newer format"
-        : build.UsedAt > recent ? "used within a day"
-        : null;
+    private string? WhyKept(BuildRecords build, DateTime recent)
+    {
+        if (build.Build == Build.Hash) return "this build";
+        if (keep.Any(build.IsNamed)) return "--keep";
+        if (build.Files.Any(file => file.IsNewer)) return "newer format";
+        return build.UsedAt > recent ? "used within a day" : null;
+    }
 
     private static void RejectUnknown(string option, string name, BuildRecords[] builds)
     {
@@ -116,17 +116,15 @@ internal sealed class RecordsCommand(
 
     private static string Summarize(IReadOnlyList<StoredFile> files, Func<StoredFile, IEnumerable<UInt128>> ids)
     {
-        string[] parts =
+        (int Number, string Noun)[] counts =
         [
-            .. new[]
-                { (CacheFileKind.Run, "run"), (CacheFileKind.Violation, "violation"),
-                    (CacheFileKind.Damaged, "damaged record") }
-                .Select(kind => (Number: CountRuns(files, kind.Item1, ids), kind.Item2))
-                .Append((Number: files.Count(file => file.IsNewer), "newer file"))
-                .Where(kind => kind.Number > 0)
-                .Select(kind => FormattableString.Invariant(
-                    $"{kind.Number:N0} {kind.Item2}{(kind.Number == 1 ? "" : "s")}")),
+            (CountRuns(files, CacheFileKind.Run, ids), "run"),
+            (CountRuns(files, CacheFileKind.Violation, ids), "violation"),
+            (CountRuns(files, CacheFileKind.Damaged, ids), "damaged record"),
+            (files.Count(file => file.IsNewer), "newer file"),
         ];
+        IEnumerable<string> parts = counts.Where(count => count.Number > 0).Select(count =>
+            FormattableString.Invariant($"{count.Number:N0} {count.Noun}{(count.Number == 1 ? "" : "s")}"));
         return $"{string.Join(", ", parts)}, {Size(files)}";
     }
 
@@ -146,8 +144,12 @@ internal sealed class RecordsCommand(
     /// <summary>One build's stored files; the fingerprint is empty for damaged files.</summary>
     private sealed record BuildRecords(string Build, IReadOnlyList<StoredFile> Files)
     {
-        public string Name { get; } =
-            Build.Length > 0 ? Scenarios.Build.ShortOf(Build) : Files[0].IsNewer ? "(unknown)" : "(damaged)";
+        public string Name { get; } = Build switch
+        {
+            "" when Files[0].IsNewer => "(unknown)",
+            "" => "(damaged)",
+            _ => Scenarios.Build.ShortOf(Build),
+        };
 
         public DateTime UsedAt { get; } = Files.Max(file => file.UsedAt);
 

@@ -3,15 +3,13 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Storage;
 
-/// <summary>The run records and invariant violations of one build, by run id.</summary>
+/// <summary>What one FlowSim build has cached in a results folder: run records, invariant violations and plans.</summary>
 internal sealed class StoredBuild
 {
     private readonly Dictionary<UInt128, RunRecord> records = [];
     private readonly Dictionary<UInt128, Violation> violations = [];
     private readonly List<StoredPlan> plans = [];
 
-    /// <summary>Loads a build's records.</summary>
-    /// <param name="results">The results folder.</param>
     /// <param name="hash">The fingerprint of the build.</param>
     /// <param name="files">Its stored files.</param>
     /// <param name="error">Receives warnings about unreadable files.</param>
@@ -38,7 +36,7 @@ internal sealed class StoredBuild
         foreach (RunRecord record in Records) records[RunId.Short(record.Id)] = record;
         foreach (string path in new PlanFiles(results, hash).Paths)
             AddPlans(path, () => [StoredPlan.Read(File.ReadAllBytes(path))], error);
-        // Reading touches a shard file, so the attempt number in its name says best which is the latest.
+        // Take the latest shard files first. Reading one updates its date, so sort by the attempt number in its name: the longer name first, and then the higher.
         foreach (ShardFile shard in files.Where(file => !file.IsNewer).Select(file => ShardFile.At(file.Path))
             .OfType<ShardFile>().OrderByDescending(shard => shard.Path.Length)
             .ThenByDescending(shard => shard.Path, StringComparer.Ordinal))
@@ -53,7 +51,6 @@ internal sealed class StoredBuild
     /// <summary>The build's distinct runs.</summary>
     public IReadOnlyList<RunRecord> Records { get; }
 
-    /// <summary>The build's runs, including duplicates.</summary>
     public IReadOnlyList<RunRecord> Copies { get; }
 
     public IEnumerable<Violation> Violations =>
@@ -78,6 +75,7 @@ internal sealed class StoredBuild
         from checksInvariants in (bool[])[true, false]
         select RunId.Short(RunId.Recorded(Hash, asked, checksInvariants));
 
+    /// <summary>Adds a file's plans. Each shard stores a part of a plan, and parts with the same key are merged.</summary>
     private void AddPlans(string path, Func<IEnumerable<StoredPlan>> read, TextWriter error)
     {
         try

@@ -10,11 +10,8 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Storage;
 
 /// <summary>Prints and writes the reports on runs cached by another FlowSim build.</summary>
-/// <remarks>Each scenario and variant gets tables of the runs known to belong to it. A scenario whose plan is stored,
-/// or whose file matches the runs, also gets the reports that <c>run</c> writes.</remarks>
-/// <param name="results">The results folder.</param>
-/// <param name="build">The build's stored records.</param>
-/// <param name="names">The scenario, set and seed of its runs.</param>
+/// <remarks>Each scenario and variant gets tables of the runs known to belong to it. A scenario whose plan is stored, or whose file matches the runs, also gets the reports that <c>run</c> writes. Each report lists its gaps (<see cref="NotStored"/>): what that build did not store.</remarks>
+/// <param name="names">The scenario, set and seed of the build's runs.</param>
 /// <param name="output">Receives the printed reports.</param>
 /// <param name="error">Receives write errors.</param>
 internal sealed class StoredReports(
@@ -46,10 +43,9 @@ internal sealed class StoredReports(
     public void Write(StoredVersion version)
     {
         (Measurement[] runs, StoredScenario? scenario, _) = version;
-        ScenarioOutcome? plannedOutcome = scenario is { Runs: var stored }
-            && stored.Completed.Count + stored.Failures.Count > 0
-            ? Evaluator.Evaluate(stored)
-            : null;
+        ScenarioRuns? stored = scenario?.Runs;
+        bool hasPlannedRuns = stored is not null && stored.Completed.Count + stored.Failures.Count > 0;
+        ScenarioOutcome? plannedOutcome = hasPlannedRuns ? Evaluator.Evaluate(stored!) : null;
         // Prefer runs evaluated with their scenario file: some divergence metrics need the time window that it sets.
         Dictionary<RunKey, Measurement> evaluated =
             (plannedOutcome?.Source!.Variants.Prepend(plannedOutcome.Source) ?? [])
@@ -63,7 +59,8 @@ internal sealed class StoredReports(
             output.Write($"\nOther runs are also called {variants[0][0].Key.Scenario}, but have other inputs. Their "
                 + $"reports are in {FolderOf(variants[0][0].Key.Scenario, version.Number)}.\n");
         foreach (Measurement[] variant in variants)
-            WriteTables(variant, version, version.IsReported && !variant.Any(run => evaluated.ContainsKey(run.Key)));
+            WriteTables(variant, version,
+                isShown: version.IsReported && !variant.Any(run => evaluated.ContainsKey(run.Key)));
         reported.UnionWith(runs.Select(run => run.Digest));
         controls.UnionWith((plannedOutcome?.Source!.Control?.Measured ?? []).Select(run => run.Digest));
         if (plannedOutcome is not null) WriteAnswer(plannedOutcome, version with { Runs = runs }, evaluated);
@@ -84,7 +81,8 @@ internal sealed class StoredReports(
             .Where(record => !names.FindAll(record).Any() && !controls.Contains(record.Digest))
             .OrderBy(record => record.Id, StringComparer.Ordinal).Select(record => record.Measurement)];
         if (runs.Length == 0) return;
-        ReportFolder reports = Reports("unnamed", new StoredVersion(runs, null, 1), GapsOf(runs, isPlanned: false));
+        ReportFolder reports =
+            Reports("unnamed", new StoredVersion(runs, Scenario: null, Number: 1), GapsOf(runs, isPlanned: false));
         reports.Text("runs.csv", text => CsvFormat.Write(text, ColumnsWithoutNames(RunsCsv.Columns, run => run), runs));
         reports.Text("views.csv", text =>
             CsvFormat.Write(text, ColumnsWithoutNames(ViewsCsv.Columns, row => row.Run), ViewsCsv.Rows(runs)));
@@ -112,6 +110,7 @@ internal sealed class StoredReports(
             (NotStored.UnfinishedWaits, runs.Any(run => run.IsDisturbed && run.Lacks(NotStored.UnfinishedWaits))),
             (NotStored.RunInputs, OldPlanning.HasUnknownRunIds),
         ];
+        // Maps, grids and upgrade studies have another main report, and no views.csv.
         bool hasViews = outcome.ReportFile is ScenarioOutcome.SummaryFile;
         NotStored[] gaps = [.. GapsOf(version.Runs, isPlanned: true)
             .Where(gap => hasViews || gap is not NotStored.Views)
@@ -147,7 +146,9 @@ internal sealed class StoredReports(
     {
         (string name, StoredScenario? scenario) = (runs[0].Key.Scenario, version.Scenario);
         ReportFolder reports = Reports(name, version, GapsOf(runs, isPlanned: scenario is not null));
-        if (scenario is null ? names.IsScreened(name, runs) : scenario.Runs.Scenario.Strata is not null)
+        bool isRareCauseStudy =
+            scenario is null ? names.IsScreened(name, runs) : scenario.Runs.Scenario.Strata is not null;
+        if (isRareCauseStudy)
         {
             // Skip medians and verdicts: a rare-cause study's seeds are a stratified sample, so they do not represent
             // all upgrades.
@@ -190,13 +191,17 @@ internal sealed class StoredReports(
         })),
     ];
 
-    private static ScenarioOutcome WithGaps(ScenarioOutcome outcome, IReadOnlyList<NotStored> all) =>
-        NotStoredText.In(all, "result.json") is not [_, ..] gaps ? outcome : outcome with
+    /// <summary>The outcome with those gaps that concern result.json.</summary>
+    private static ScenarioOutcome WithGaps(ScenarioOutcome outcome, IReadOnlyList<NotStored> allGaps)
+    {
+        if (NotStoredText.In(allGaps, "result.json") is not [_, ..] gaps) return outcome;
+        var (rates, runs) = outcome.DivergenceReport;
+        return outcome with
         {
             Result = outcome.Result with { NotStored = gaps },
-            DivergenceReport = (outcome.DivergenceReport.Result is { } rates ? rates with { NotStored = gaps } : null,
-                outcome.DivergenceReport.Runs),
+            DivergenceReport = (rates is null ? null : rates with { NotStored = gaps }, runs),
         };
+    }
 
     private static string Lines(IEnumerable<NotStored> gaps) =>
         string.Concat(NotStoredText.Lines(gaps).Select(line => line + "\n"));
@@ -226,7 +231,7 @@ internal sealed class StoredReports(
             Compression = version.Scenario?.Compression,
             NotStored = gaps,
         });
-        // Several outcomes share the folder, so the reports of an earlier command go before the first is written.
+        // Several outcomes share the folder, so delete an earlier command's reports only before the first is written.
         if (cleared.Add(path)) written[^1].Delete(ReportFiles.NamesOf(ReportingCommands.RunAndCompare).Append(Page));
         return written[^1];
     }

@@ -16,6 +16,8 @@ internal sealed class StoredScenario
 {
     private readonly StoredBuild build;
     private readonly ScenarioFile file;
+
+    /// <summary>The base case first, and then its conditions and model variants.</summary>
     private readonly Scenario[] variants;
     private readonly PlannedRun[] plan;
     private readonly Dictionary<RunKey, RunRecord> records = [];
@@ -32,7 +34,7 @@ internal sealed class StoredScenario
         variants = [.. file.Scenarios.Where(scenario => scenario.NameInFile == name)];
         // Runs made with --seed may use none of the file's seeds; plan with their seeds then.
         ulong[] seeds = [.. named.Select(run => run.Key.Seed).Distinct().Order()];
-        if (!IsStratified && seeds.Length > 0 && !seeds.Intersect(variants[0].Seeds).Any())
+        if (!IsStratified && seeds.Length > 0 && !seeds.Intersect(BaseCase.Seeds).Any())
             variants = [.. variants.Select(scenario => scenario with { Seeds = seeds })];
         plan =
         [
@@ -65,34 +67,36 @@ internal sealed class StoredScenario
     /// <summary>The scenario file's name.</summary>
     public string File => Path.GetFileName(Source ?? file.Name);
 
-    public bool IsStratified => variants[0].Strata is not null;
+    /// <summary>Whether this is a rare-cause study, whose seeds are sampled by stratum.</summary>
+    public bool IsStratified => BaseCase.Strata is not null;
 
     public IEnumerable<string> Digests => records.Values.Select(record => record.Digest);
 
     /// <summary>
     /// The runs of the base case, and of the scenario's <c>conditions</c> and <c>challenge</c> entries.
     /// </summary>
-    public ScenarioRuns Runs => field ??= ScenarioRuns.LoadWithVariants(variants[0],
-        variants.Where(scenario => variants[0].Conditions.Concat(variants[0].Challenge)
-            .Concat(variants[0].Challenge.SelectMany(scenario.Chances.VariantsUnder))
-            .Contains(scenario.Variant)),
-        plan, run => records.GetValueOrDefault(run.Key), violations, requested: null)
+    public ScenarioRuns Runs => field ??= ScenarioRuns
+        .LoadWithVariants(BaseCase, variants.Where(IsListed), plan, run => records.GetValueOrDefault(run.Key),
+            violations, requested: null)
         .WithControl(control => build.RecordOf(build.IdsOf(control)));
 
     /// <summary>How many of the scenario's runs violated an invariant, and so have no record.</summary>
     public int Violations => violations.Count;
 
-    public bool HasOtherStrataThan(StoredPlan stored) =>
-        (variants[0].Strata, stored.Designs.GetValueOrDefault(stored.Name)?.Strata) is ({ } strata, { } storedStrata)
+    public bool HasOtherStrataThan(StoredPlan stored) => BaseCase.Strata is { } strata
+        && stored.Designs.GetValueOrDefault(stored.Name)?.Strata is { } storedStrata
         && !storedStrata.IsLike(StoredDesign.Sample.Of(strata));
 
     /// <summary>The plan that was made again; null if it is stored, or if runs are missing.</summary>
-    public StoredPlan? PlanToStore(OlderNames names) => Stored is not null
-        || Runs.Variants.Prepend(Runs)
-            .Any(variant => variant.Completed.Count + variant.Failures.Count < variant.Planned)
-        ? null
-        : StoredPlan.Of(file, variants[0].Name, records.Select(run => (run.Value.Id, run.Key)),
-            names.IsSearch(variants[0].Name));
+    public StoredPlan? PlanToStore(OlderNames names)
+    {
+        if (Stored is not null) return null;
+        bool lacksRuns = Runs.Variants.Prepend(Runs)
+            .Any(variant => variant.Completed.Count + variant.Failures.Count < variant.Planned);
+        if (lacksRuns) return null;
+        return StoredPlan.Of(
+            file, BaseCase.Name, records.Select(run => (run.Value.Id, run.Key)), names.IsSearch(BaseCase.Name));
+    }
 
     /// <summary>
     /// This scenario's stored runs, plus the given runs that differ from its plan only in the seed, sorted by set and
@@ -100,7 +104,7 @@ internal sealed class StoredScenario
     /// </summary>
     public Measurement[] RunsAmong(IEnumerable<Measurement> others)
     {
-        List<string> sets = [.. variants[0].Sets.Select(set => set.Name)];
+        List<string> sets = [.. BaseCase.Sets.Select(set => set.Name)];
         return
         [
             .. records.Values.Select(record => record.Measurement)
@@ -110,20 +114,27 @@ internal sealed class StoredScenario
         ];
     }
 
-    /// <summary>Whether the scenario has the named parameter set.</summary>
-    public bool Has(string set) => variants[0].Sets.Any(parameterSet => parameterSet.Name == set);
+    public bool Has(string set) => BaseCase.Sets.Any(parameterSet => parameterSet.Name == set);
 
     /// <summary>The time compression of the scenario and its variants; null for none.</summary>
-    public TimeCompression? Compression => variants[0].Compression;
+    public TimeCompression? Compression => BaseCase.Compression;
 
-    private Measurement? UnderOtherSeed(RunKey key) =>
-        Array.Find(variants, variant => variant.Name == key.Scenario) is { } scenario
-        && scenario.Sets.FirstOrDefault(set => set.Name == key.Set) is { } parameterSet
-        && StoredScenarioFiles.OrNothing(
-            () => Plan.BySeed(scenario, parameterSet, checksInvariants: true)(key.Seed)) is { } run
-        && build.RecordOf(build.IdsOf(run)) is { } record
-            ? record.Measurement with { Key = key }
-            : null;
+    private Scenario BaseCase => variants[0];
+
+    /// <summary>Whether the base case lists a variant as a condition, as a challenge, or as a condition under one.</summary>
+    private bool IsListed(Scenario scenario) => BaseCase.Conditions.Concat(BaseCase.Challenge)
+        .Concat(BaseCase.Challenge.SelectMany(scenario.Chances.VariantsUnder)).Contains(scenario.Variant);
+
+    /// <summary>The stored run that this scenario would plan for a key whose seed it does not list; null for none.</summary>
+    private Measurement? UnderOtherSeed(RunKey key)
+    {
+        Scenario? scenario = Array.Find(variants, variant => variant.Name == key.Scenario);
+        if (scenario?.Sets.FirstOrDefault(set => set.Name == key.Set) is not { } parameterSet) return null;
+        PlannedRun? run =
+            StoredScenarioFiles.OrNothing(() => Plan.BySeed(scenario, parameterSet, checksInvariants: true)(key.Seed));
+        if (run is null || build.RecordOf(build.IdsOf(run)) is not { } record) return null;
+        return record.Measurement with { Key = key };
+    }
 
     private bool Add(RunKey key, IEnumerable<UInt128> ids) => build.RecordOf(ids) is { } record
         && records.TryAdd(key, record with { Measurement = record.Measurement with { Key = key } });

@@ -5,15 +5,14 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Storage;
 
-/// <summary>The scenario files that another build's runs may come from, read as that build planned them.</summary>
+/// <summary>The scenario files that another build's runs may come from, read as that build planned them. The likeliest are the owners of the results folder; copies that commands wrote, and nearby YAML files, follow.</summary>
 internal sealed class StoredScenarioFiles
 {
     private readonly string results, hash;
+
+    /// <summary>All candidates except the user's file, the owners first; null where a file cannot be read.</summary>
     private readonly Lazy<ScenarioFile?>[] files;
 
-    /// <summary>Finds the candidate files.</summary>
-    /// <param name="results">The results folder.</param>
-    /// <param name="build">The build.</param>
     /// <param name="given">The scenario file that the user named; null to look beside the results folder too.</param>
     /// <exception cref="ScenarioException">The user's file cannot be read.</exception>
     public StoredScenarioFiles(string results, StoredBuild build, string? given)
@@ -55,13 +54,17 @@ internal sealed class StoredScenarioFiles
     /// Whether a file is known to be as it was simulated: it has its checksum in the bundle, or it is older than the
     /// scenario's stored names and no other file with reports has that scenario.
     /// </summary>
-    public bool IsUnedited(ScenarioFile file, string scenario) =>
-        Bundles(results).Any(entry => Convert.ToHexStringLower(SHA256.HashData(file.Files.Root.Bytes))
-            == entry.Bundle.Sums.GetValueOrDefault(entry.Bundle.Scenario))
-        || (File.GetLastWriteTimeUtc(file.Name)
-                <= File.GetLastWriteTimeUtc(new NameFiles(results).PathOf(hash, scenario))
-            && OfOwners.Where(owner => owner.Scenarios.Any(candidate => candidate.Name == scenario))
-                .ToArray() is [var only] && only.Name == file.Name);
+    public bool IsUnedited(ScenarioFile file, string scenario)
+    {
+        string checksum = Convert.ToHexStringLower(SHA256.HashData(file.Files.Root.Bytes));
+        if (Bundles(results).Any(entry => entry.Bundle.Sums.GetValueOrDefault(entry.Bundle.Scenario) == checksum))
+            return true;
+        string namesPath = new NameFiles(results).PathOf(hash, scenario);
+        if (File.GetLastWriteTimeUtc(file.Name) > File.GetLastWriteTimeUtc(namesPath)) return false;
+        ScenarioFile[] owners =
+            [.. OfOwners.Where(owner => owner.Scenarios.Any(candidate => candidate.Name == scenario))];
+        return owners.Length == 1 && owners[0].Name == file.Name;
+    }
 
     /// <summary>
     /// Returns null if reading fails. A scenario file may be gone or broken by now; the runs are shown without it.
@@ -99,6 +102,7 @@ internal sealed class StoredScenarioFiles
     {
         foreach ((string top, Bundle bundle) in Bundles(results)) yield return Path.Combine(top, bundle.Scenario);
         string whole = Path.GetFullPath(results);
+        // The first line of a report folder's made.txt is the path of its scenario file.
         foreach (string made in Directory.EnumerateDirectories(whole).Order(StringComparer.Ordinal)
             .Select(folder => Path.Combine(folder, "made.txt")).Where(File.Exists))
         {

@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Storage;
 /// <param name="Number">1 for the version that is most likely meant, then 2 and so on.</param>
 internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenario, int Number)
 {
-    /// <summary>Whether the answer is printed. A scenario's earlier edits only get report files.</summary>
-    public bool IsReported => Number == 1 || Scenario is not { Source: null };
+    /// <summary>Whether the answer is printed. A version that no file has any more only gets report files, unless it is the first.</summary>
+    public bool IsReported => Number == 1 || Scenario is null || Scenario.Source is not null;
 
     /// <summary>The versions of every scenario that has identified runs.</summary>
     public static IEnumerable<StoredVersion> All(StoredBuild build, StoredScenarioFiles files, OlderNames names) =>
@@ -44,13 +44,15 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
         if (remaining.Length == 0) return versions;
         // If the remaining runs belong to sets that were edited or removed later, report them together with the other
         // sets' runs, unless the scenario has a map or an upgrade.
-        if (versions is [{ Scenario.Runs.Scenario.Map: null } only] && named.All(run => run.Upgrade is null)
-            && !remaining.Select(run => run.Key.Set).Intersect(only.Runs.Select(run => run.Key.Set))
-                .Any())
-            (versions, remaining) = ([], named);
-        versions.Add(new StoredVersion([.. remaining.DistinctBy(run => run.Key)
-            .Select(run => run with { CompressionFactor = MayBeCompressed(run) ? null : 1 })],
-            null, versions.Count + 1));
+        if (versions is [{ Scenario.Runs.Scenario.Map: null } only] && named.All(run => run.Upgrade is null))
+        {
+            bool shareSet = remaining.Select(run => run.Key.Set).Intersect(only.Runs.Select(run => run.Key.Set)).Any();
+            if (!shareSet) (versions, remaining) = ([], named);
+        }
+
+        Measurement[] unplanned = [.. remaining.DistinctBy(run => run.Key)
+            .Select(run => run with { CompressionFactor = MayBeCompressed(run) ? null : 1 })];
+        versions.Add(new StoredVersion(unplanned, Scenario: null, versions.Count + 1));
         return versions;
     }
 }

@@ -10,7 +10,6 @@ using FlowSim.Scenarios.Records;
 namespace FlowSim.Scenarios.Storage;
 
 /// <summary>The <c>unpack</c> command: extracts a bundle, verifies every file, and prints the next steps.</summary>
-/// <param name="zip">The bundle.</param>
 /// <param name="output">Receives a summary.</param>
 internal sealed class UnpackCommand(string zip, TextWriter output)
 {
@@ -61,8 +60,9 @@ internal sealed class UnpackCommand(string zip, TextWriter output)
             [.. archive.Entries.Select(archiveEntry => archiveEntry.FullName).Where(name => name is not Bundle.Name)];
         if (names.FirstOrDefault(EscapesFolder) is { } outside)
             throw CreateError($"'{outside}' points outside the bundle's folder; do not trust this file");
-        if (names.Concat(bundle.Sums.Keys).FirstOrDefault(name => !bundle.Sums.ContainsKey(name)
-            || names.Count(text => text == name) != 1) is { } mismatched)
+        bool IsListedAndPresentOnce(string name) =>
+            bundle.Sums.ContainsKey(name) && names.Count(other => other == name) == 1;
+        if (names.Concat(bundle.Sums.Keys).FirstOrDefault(name => !IsListedAndPresentOnce(name)) is { } mismatched)
             throw CreateError($"'{mismatched}' is missing, or not listed in {Bundle.Name}; get a new copy");
         if (!bundle.Sums.ContainsKey(bundle.Scenario))
             throw CreateError($"'{bundle.Scenario}', its scenario file, is missing; get a new copy");

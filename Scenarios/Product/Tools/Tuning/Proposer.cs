@@ -4,8 +4,7 @@ namespace FlowSim.Scenarios.Tuning;
 /// Searches for parameter sets to propose: first varying only node flags, then also the constants that only a flow-go
 /// release can change.
 /// </summary>
-/// <remarks>The flags-only search keeps every constant at the reference set's value. Its proposals are found
-/// separately, never by taking the flags of a set that also changes a constant.</remarks>
+/// <remarks>Each of the two searches is a track, which gets trials in proportion to its parameters. The flags-only track keeps every constant at the value of the reference set (the scenario's first). Its proposals are found separately, never by taking the flags of a set that also changes a constant.</remarks>
 internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
 {
     private readonly TuneBudget budget = new(tuned.Scenario);
@@ -29,16 +28,19 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
         foreach ((int track, int varied) in budget.Tracks.Index())
         {
             int variedLater = budget.Tracks.Skip(track + 1).Sum(), available = TrialsLeft - budget.Pruning;
+            // Leave at least one generation for a later track.
             int share = variedLater == 0 ? available
                 : Math.Min(available * varied / (varied + variedLater), available - budget.Generation);
             int[] free = varied == tuned.Space.Levels.Count ? [.. Enumerable.Range(0, varied)] : [.. tuned.Flags];
-            (search, Point[] found) = SearchIn(free, share, [.. tracks.SelectMany(before => before.Take(1))]);
+            Point[] earlierWinners = [.. tracks.SelectMany(earlier => earlier.Take(1))];
+            (search, Point[] found) = SearchIn(free, share, earlierWinners);
             tracks.Add(found);
         }
 
         if (tracks.TrueForAll(found => found.Length == 0))
         {
-            return tuned.Refusal is not { } refusal ? [] : throw tuned.Scenario.Tune!.At.Error(
+            if (tuned.Refusal is not { } refusal) return [];
+            throw tuned.Scenario.Tune!.At.Error(
                 $"a node refuses every parameter set in these ranges: {refusal.Message}");
         }
 
@@ -48,8 +50,9 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
     /// <summary>Searches the given parameters, keeping the others at the reference set's values.</summary>
     private (Search Search, Point[] Found) SearchIn(int[] free, int trials, Point[] start)
     {
+        // The search sees only the varied parameters. These two functions convert its points to whole sets, and back.
         Point Expand(Point part) => new([.. Reference.Levels.Select((level, parameter) =>
-            Array.IndexOf(free, parameter) is >= 0 and var i ? part.Levels[i] : level)]);
+            free.Contains(parameter) ? part.Levels[Array.IndexOf(free, parameter)] : level)]);
         Point Project(Point whole) => new([.. free.Select(parameter => whole.Levels[parameter])]);
         Space space = new([.. free.Select(parameter => tuned.Space.Levels[parameter])], Project(Reference),
             part => tuned.IsAllowed(Expand(part), free));

@@ -4,7 +4,7 @@ namespace FlowSim.Scenarios.Tuning;
 /// Reverts a candidate set's changes whose effect is within the equivalence margin, and merges equivalent candidates.
 /// </summary>
 /// <remarks>This only selects what is proposed. Every reported value comes from fresh seeds.</remarks>
-/// <param name="reference">The reference set.</param>
+/// <param name="reference">The set that is in use today, to whose values changes are reverted.</param>
 /// <param name="order">The parameters in the order in which they are reverted: those that need a release first.</param>
 /// <param name="isAccepted">Whether a node accepts a set at startup.</param>
 /// <param name="simulate">Simulates trials; repeated ones are cached.</param>
@@ -39,8 +39,8 @@ internal sealed class Pruner(Point reference, IReadOnlyList<int> order, Predicat
             {
                 Point without =
                     new([.. kept.Levels.Select((level, i) => i == parameter ? reference.Levels[parameter] : level)]);
-                if (!without.Equals(kept) && !without.Equals(reference) && isAccepted(without) && canAfford()
-                    && !Beats(kept, without, noise) && !Beats(set, without, noise)) kept = without;
+                if (without.Equals(kept) || without.Equals(reference) || !isAccepted(without) || !canAfford()) continue;
+                if (!Beats(kept, without, noise) && !Beats(set, without, noise)) kept = without;
             }
         }
 
@@ -74,7 +74,7 @@ internal sealed class Pruner(Point reference, IReadOnlyList<int> order, Predicat
             || Differences(set, other).Any(gain => gain.Mean > Math.Clamp(2 * gain.Error, 1, noise));
     }
 
-    /// <summary>By how many equivalence margins a set is better than another, per metric and condition.</summary>
+    /// <summary>By how many equivalence margins a set is better than another, per metric and condition: the weighted mean, and its standard error.</summary>
     private IEnumerable<(double Mean, double Error)> Differences(Point set, Point other)
     {
         (IReadOnlyList<Trial> ownTrials, IReadOnlyList<Trial> others) = (TrialsOf(set), TrialsOf(other));

@@ -16,7 +16,7 @@ namespace FlowSim.Scenarios.Tuning;
 /// chosen sets are robust to a one-step change of each parameter, and to other model assumptions.
 /// </summary>
 /// <param name="proposals">The scenario with the proposals as sets.</param>
-/// <param name="found">The proposals.</param>
+/// <param name="found">The proposals' names, and their points in the search space.</param>
 /// <param name="source">Supplies the runs of the robustness tests.</param>
 /// <param name="checksInvariants">Whether invariant checks are on.</param>
 internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposals,
@@ -38,8 +38,12 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         ScenarioFile proposals = tuned.WithProposals(found);
         var confirmation = ScenarioRuns.Simulate(proposals, proposals.Scenarios[0], source, cancel);
         if (confirmation.Completed.Count > 0)
-            return new SearchEvaluation(tuned, proposals, found, source, checksInvariants: true, cancel)
-            { Log = log }.Evaluate(confirmation);
+        {
+            SearchEvaluation evaluation =
+                new(tuned, proposals, found, source, checksInvariants: true, cancel) { Log = log };
+            return evaluation.Evaluate(confirmation);
+        }
+
         ScenarioOutcome failed = Evaluator.CommonOutcome(confirmation);
         return failed with { Result = failed.Result with { PlannedSubject = AnswerSubject.Tune } };
     }
@@ -78,13 +82,8 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         tune = tune with
         {
             SearchedConstants = tuned.Scenario.Tune!.Ranges.Any(range => range.NeedsRelease),
-            Proposals = [.. tune.Proposals.Select(proposedSet => !chosen.Contains(proposedSet.Set) ? proposedSet
-                : proposedSet with
-                {
-                    WorstStep = PointOf(proposedSet.Set) is { } point ? WorstStep(point, comparison) : null,
-                    Variants = variants.Count < 2 ? null
-                        : RobustnessResult.Of(variants, [proposedSet.Set], [baseline.Name, proposedSet.Set]),
-                })],
+            Proposals = [.. tune.Proposals.Select(proposal =>
+                chosen.Contains(proposal.Set) ? WithRobustness(proposal) : proposal)],
         };
         return TuneEvaluation.With(Evaluator.Tolerating(result, ProblemKind.VerdictReversed), comparison, tune) with
         {
@@ -93,9 +92,16 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             Unchanged = WithSearch(result.Unchanged, confirmation.Scenario),
             OverriddenConditions = [.. result.OverriddenConditions.Union(varied?.OverriddenConditions ?? [])],
         };
+
+        ProposedSet WithRobustness(ProposedSet proposal) => proposal with
+        {
+            WorstStep = PointOf(proposal.Set) is { } point ? WorstStep(point, comparison) : null,
+            Variants = variants.Count < 2 ? null
+                : RobustnessResult.Of(variants, [proposal.Set], [baseline.Name, proposal.Set]),
+        };
     }
 
-    /// <summary>Adds a search in which no candidate changed a run. Its entry replaces those of the proposals.</summary>
+    /// <summary>If no candidate of the search changed any run, reports that instead of the single proposals that changed none.</summary>
     private UnchangedRuns WithSearch(UnchangedRuns confirmed, Scenario scenario)
     {
         if (Log.UnchangedSeeds is not { } seeds) return confirmed;
@@ -122,12 +128,19 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     ])
     {
         HasOtherChanges = tuned.ChangesMoreThanParameters(set.Name),
-        LowHeadroom = set.Parameters is { CruiseControl: { Enabled: true } cruise, Pacemaker: var pacemaker }
-            && pacemaker.MinTimeout - cruise.MaxViewDuration is var headroom && headroom < ParameterRules.RoomToArrive
-                ? new TimeoutHeadroom(headroom.TotalSeconds, ParameterRules.RoomToArrive.TotalSeconds)
-                : null,
+        LowHeadroom = FindLowHeadroom(set.Parameters),
         AtRangeEnd = PointOf(set.Name) is { } point ? tuned.NamesAtEnds(point) : [],
     };
+
+    /// <summary>The time by which the shortest timeout exceeds the longest view, if that is too short for a proposal to arrive; otherwise null.</summary>
+    private static TimeoutHeadroom? FindLowHeadroom(Parameters parameters)
+    {
+        if (parameters.CruiseControl is not { Enabled: true } cruise) return null;
+        SimDuration headroom = parameters.Pacemaker.MinTimeout - cruise.MaxViewDuration;
+        return headroom < ParameterRules.RoomToArrive
+            ? new TimeoutHeadroom(headroom.TotalSeconds, ParameterRules.RoomToArrive.TotalSeconds)
+            : null;
+    }
 
     /// <summary>The changes in the searched inputs that are no consensus parameters.</summary>
     private IEnumerable<ChangedParameter> OtherChanges(ParameterSet set, ParameterSet baseline) =>
@@ -181,20 +194,23 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         const int Seeds = TuneBudget.StepSeeds;
         TrialRuns runs = new(tuned, source, checksInvariants, cancel)
         { Made = (run, record) => Log.Add("step", run, record) };
-        Trial[][] all = [.. runs.Make([.. steps.Select(step => step.Set).Prepend(set)
+        Trial[][] trialsBySet = [.. runs.Make([.. steps.Select(step => step.Set).Prepend(set)
             .SelectMany(point => Enumerable.Range(0, Seeds).Select(seed => (point, seed)))]).Chunk(Seeds)];
+        Trial[] ownTrials = trialsBySet[0];
         return (
             from i in Enumerable.Range(0, steps.Length)
-            let trials = all[i + 1]
-            let isOut = 2 * trials.Count(trial => trial.IsOut) > Seeds
-                && 2 * all[0].Count(trial => trial.IsOut) <= Seeds
+            let trials = trialsBySet[i + 1]
+            let disqualifies = IsMostlyDisqualified(trials) && !IsMostlyDisqualified(ownTrials)
             from objective in tuned.Scenario.Criteria.Deciding.Decides.Index()
-            let margins = trials.Zip(all[0],
-                (trial, other) => trial.Objectives[objective.Index] - other.Objectives[objective.Index]).Average()
-            orderby isOut descending, margins descending
+            let lossInMargins = trials.Zip(ownTrials,
+                (trial, own) => trial.Objectives[objective.Index] - own.Objectives[objective.Index]).Average()
+            orderby disqualifies descending, lossInMargins descending
             let margin = comparison.Metrics.First(compared => compared.Metric.Name == objective.Item).Margin
-            let isMeasured = trials.Concat(all[0]).All(trial => trial.IsMeasured)
-            select new ParameterStep(steps[i].Parameter, steps[i].Value, objective.Item,
-                isMeasured ? margins * (margin > 0 ? margin : 1) : null, Seeds, margins <= 1, isOut)).First();
+            let isMeasured = trials.Concat(ownTrials).All(trial => trial.IsMeasured)
+            let loss = lossInMargins * (margin > 0 ? margin : 1)
+            select new ParameterStep(steps[i].Parameter, steps[i].Value, objective.Item, isMeasured ? loss : null,
+                Seeds, lossInMargins <= 1, disqualifies)).First();
+
+        static bool IsMostlyDisqualified(Trial[] trials) => 2 * trials.Count(trial => trial.IsOut) > Seeds;
     }
 }

@@ -1,7 +1,7 @@
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>Carries the live page's edits over to a changed version of their scenario. The edits include the candidate,
-/// which is the set being edited, and pins, which are earlier candidates kept for comparison.</summary>
+/// <summary>Carries the live page's edits over to a changed version of their scenario.</summary>
+/// <remarks>The candidate is the parameter set being edited, and its base is the set from which it started. Pins are earlier candidates, kept for comparison.</remarks>
 /// <param name="notices">Receives a sentence on each edit that had to change.</param>
 internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
 {
@@ -11,7 +11,6 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
         return BindValues(FindBase(edits));
     }
 
-    /// <summary>Renames the pins whose names are taken.</summary>
     private LiveEdits NamePins(LiveEdits edits)
     {
         LiveEdits named = edits with { Pins = [] };
@@ -19,6 +18,7 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
         {
             string name = scenario.FreeName(pin.Name, named);
             if (name != pin.Name) notices.Add($"Another set is called {pin.Name}, so the pin is now {name}.");
+            // If this pin is the candidate's base, the reference to it must follow its new name.
             bool isBase = pin.HasName(edits.From) && (edits.FromKeys ?? pin.KeysText) == pin.KeysText;
             named = named with { Pins = [.. named.Pins, pin with { Name = name }], From = isBase ? name : named.From };
         }
@@ -26,7 +26,7 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
         return named;
     }
 
-    /// <summary>Marks the pins that the file makes invalid. They return once it is mended.</summary>
+    /// <summary>Gives each pin that the file makes invalid its error. Such a pin returns once the file allows it.</summary>
     private LiveEdits CheckPins(LiveEdits edits)
     {
         NamedSet[] pins = [.. edits.Pins.Select(pin => pin with { Problem = null })];
@@ -42,8 +42,10 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
     private LiveEdits FindBase(LiveEdits edits)
     {
         if (edits.From is not { } name) return edits;
-        NamedSet? found = scenario.SetsOf(edits).Where(set => set.HasName(name) || set.KeysText == edits.FromKeys)
-            .MaxBy(set => (set.KeysText == edits.FromKeys, set.HasName(name)));
+        NamedSet[] sets = [.. scenario.SetsOf(edits)];
+        NamedSet[] withSameKeys = Array.FindAll(sets, set => set.KeysText == edits.FromKeys);
+        NamedSet? found = Array.Find(withSameKeys, set => set.HasName(name)) ?? withSameKeys.FirstOrDefault()
+            ?? Array.Find(sets, set => set.HasName(name));
         if (found is null && edits.Candidate is not null)
         {
             string pin = scenario.FreeName("former-candidate", edits);
@@ -54,7 +56,7 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
         if (found is null)
         {
             notices.Add($"{name} is gone or invalid, so the controls show the first set.");
-            return edits.Remembering(edits.CandidateText).StartingAt(null);
+            return edits.Remembering(edits.CandidateText).StartingAt(set: null);
         }
 
         if (!found.HasName(name)) notices.Add($"The candidate's base {name} is now called {found.Name}.");
@@ -63,8 +65,7 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
         return edits with { From = found.Name };
     }
 
-    /// <summary>Gives each value to the control of its input. That of a fault follows the fault, and not its place.
-    /// </summary>
+    /// <summary>Moves each entered value to the new scenario's control for the same input. Controls are matched by anchor, which stays the same if a fault moves within its list; one with the same ID too is preferred.</summary>
     private LiveEdits BindValues(LiveEdits edits)
     {
         List<ControlValue> values = [];

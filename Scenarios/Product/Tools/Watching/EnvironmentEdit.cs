@@ -3,13 +3,14 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>Gives an input of the environment one value in a scenario and in all its sets.</summary>
+/// <summary>Gives an input of the environment, such as a network delay, one value in a scenario and in all its parameter sets: it writes the value to the scenario, and removes the sets' overrides.</summary>
 internal static class EnvironmentEdit
 {
     /// <param name="value">Null removes the input.</param>
     /// <exception cref="ScenarioException">A set cannot take the value; the message names it.</exception>
     public static YamlMapping Put(YamlMapping scenario, InputPath input, YamlNode? value)
     {
+        // Some inputs lie inside an entry of a list, such as one fault's share of nodes.
         if (input.Entry is { } entry) return PutInEntry(scenario, entry, value ?? Yaml.Word(""));
         YamlMapping edited = input.Put(scenario, value);
         YamlMapping shared = new SectionReader(edited).Only([input.Root]);
@@ -17,9 +18,9 @@ internal static class EnvironmentEdit
         {
             if (input.WrittenIn(set) is not null)
                 set = set.With(input.Root.Key, Prune(input.Put(set, null).Find(input.Root.Key)!));
-            // A set may replace a whole section, as a constant replaces a distribution.
-            if (TextIn(Overrides.Merged(shared, new SectionReader(set).Only([input.Root]))) == TextIn(shared))
-                return set;
+            // The set must now inherit the value. It does not if it replaces the whole section, as a constant replaces a distribution.
+            YamlMapping setSection = new SectionReader(set).Only([input.Root]);
+            if (TextIn(Overrides.Merged(shared, setSection)) == TextIn(shared)) return set;
             throw new ScenarioException($"set '{NameOf(set)}' replaces the section that has this value");
         });
 
@@ -33,7 +34,7 @@ internal static class EnvironmentEdit
 
     public static string NameOf(YamlMapping layer) => FlowText.Inner(layer.Find("name")!);
 
-    /// <summary>As in a sweep, the path leads into a set's own list if it has one.</summary>
+    /// <summary>Writes the value into the scenario's entry, and into that of each set with a list of its own, as a sweep does.</summary>
     private static YamlMapping PutInEntry(YamlMapping scenario, EntryKey entry, YamlNode value)
     {
         bool isShared = entry.EntryIn(scenario) is not null;
@@ -43,6 +44,7 @@ internal static class EnvironmentEdit
             YamlMapping owner = inherits ? scenario : set;
             int?[] PlacesOf(EntryKey key) => key.PlacesIn(owner, set.At, $"set '{NameOf(set)}'");
             int?[] places = PlacesOf(entry);
+            // Remove the set's overrides by path, such as 'faults.crash.share', that address the same value.
             YamlMapping rest = ListEdits.In(set).Select(edit => edit.Key)
                 .Where(key => key.HasKeysOf(entry) && PlacesOf(key).SequenceEqual(places))
                 .Aggregate(set, (keys, key) => keys.With(key.Path, null));
@@ -51,7 +53,7 @@ internal static class EnvironmentEdit
         return isShared ? entry.Put(edited, value, entry.PlacesIn(edited, edited.At, "the scenario")) : edited;
     }
 
-    /// <summary>A section without its empty sections; null if nothing is left.</summary>
+    /// <summary>Null if nothing is left.</summary>
     private static YamlNode? Prune(YamlNode node)
     {
         if (node is not YamlMapping section) return node;

@@ -15,7 +15,6 @@ namespace FlowSim.Scenarios.Watching;
 internal sealed class FileReports(
     RunOptions options, IReadOnlyList<LiveScenario> scenarios, PageServer server, TextWriter output, TextWriter error)
 {
-    /// <summary>Seed counts after which an interim report is written.</summary>
     private static readonly int[] Steps = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 
     private int reportedSeeds;
@@ -30,10 +29,11 @@ internal sealed class FileReports(
         try
         {
             // A single scenario needs no interim reports, as the live page already shows its interim results.
-            foreach (int seeds in Steps.Where(step => step < totalSeeds && scenarios.Count > 1).Append(totalSeeds))
+            IEnumerable<int> interim = scenarios.Count > 1 ? Steps.Where(step => step < totalSeeds) : [];
+            foreach (int seeds in interim.Append(totalSeeds))
             {
-                if (seeds > reportedSeeds
-                    && (cancel.IsCancellationRequested || !Write(seeds, totalSeeds, warn, cancel))) return;
+                if (seeds <= reportedSeeds) continue;
+                if (cancel.IsCancellationRequested || !Write(seeds, totalSeeds, warn, cancel)) return;
             }
         }
         catch (ScenarioException wrong)
@@ -61,7 +61,7 @@ internal sealed class FileReports(
                 options.OnResult?.Invoke(result);
             },
         };
-        RunCommand command = new(runOptions, printed, errors, null)
+        RunCommand command = new(runOptions, printed, errors, columns: null)
         {
             Progressed = progress => server.SetStatus(
                 FormattableString.Invariant($"{progress} for {seeds} of {totalSeeds} seeds"), isWrong: false),
@@ -86,10 +86,9 @@ internal sealed class FileReports(
             errorText.Length > 0 ? errorText : FormattableString.Invariant($"{seeds} of {totalSeeds} seeds"),
             isWrong: code != ExitCode.Ok);
         string[] failing = [.. results.Where(result => result.Problems.Count > 0).Select(result => result.Scenario)];
-        warn(code > ExitCode.ExpectationMissed ? errorText
-            : scenarios.Count > 1 && failing.Length > 0
-                ? $"Halts or failed checks in the file: {string.Join(", ", failing)}."
-            : null);
+        bool namesFailing = scenarios.Count > 1 && failing.Length > 0;
+        if (code > ExitCode.ExpectationMissed) warn(errorText);
+        else warn(namesFailing ? $"Halts or failed checks in the file: {string.Join(", ", failing)}." : null);
         return true;
     }
 }

@@ -8,8 +8,8 @@ using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>A scenario's controls: the usual ones, and one for every input that its file contains. A control is a
-/// slider or field on the live page, and its stops are the slider's positions.</summary>
+/// <summary>Creates a scenario's controls for the live page: the usual ones, and one for every input that its file contains. A control is a slider or field, and its stops are the slider's positions.</summary>
+/// <remarks>An input is written in a layer: the scenario itself, a set or a condition. A control of the environment changes all sets, one of a set changes only the candidate (the set being edited), and one of a condition changes that condition. A study is an <c>upgrade-study</c>.</remarks>
 /// <param name="addsSets">Whether edits add a set; otherwise those of a study change the scenario.</param>
 internal sealed class InputControls(YamlMapping written, Scenario scenario, NamedSet[] sets, bool addsSets)
 {
@@ -39,20 +39,25 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     ];
 
     /// <summary>The controls in display order; a study begins with what its sets vary.</summary>
-    public IEnumerable<LiveControl> All => (isStudy ? [] : ParameterControls.All.Select(UnlessSwept))
-        .Concat([Default.Offline, Default.Delay]).Concat(
-        from input in Inputs
-        where IsOffered(input) && !IsCovered(input.Entry)
-        orderby !sets.Any(set => IsWrittenIn(input, set.Keys)), !IsWrittenIn(input, ScenarioLayer)
-        select input.Field == CanaryFormat.Key ? CreateCanaryControl(input)
-            : isStudy && input.Root == ModelFormat.Epoch ? CreateTargetControl(input)
-            : input.IsEnvironment ? CreateSharedControl(input)
-            : CreateSetControl(input)).Concat(
-        from condition in conditions.Index()
-        from input in Inputs
-        where IsWrittenIn(input, WithEntries(condition.Item))
-        select CreateConditionControl(input, condition.Index)).Concat(isStudy ? [CreateStrategyControl()] : [])
-        .Append(EnvironmentControls.Seeds).DistinctBy(control => control.Id);
+    public IEnumerable<LiveControl> All
+    {
+        get
+        {
+            List<LiveControl> controls = isStudy ? [] : [.. ParameterControls.All.Select(UnlessSwept)];
+            controls.AddRange([Default.Offline, Default.Delay]);
+            controls.AddRange(Inputs.Where(input => IsOffered(input) && !IsCovered(input.Entry))
+                .OrderByDescending(input => sets.Any(set => IsWrittenIn(input, set.Keys)))
+                .ThenByDescending(input => IsWrittenIn(input, ScenarioLayer)).Select(ControlFor));
+            controls.AddRange(
+                from condition in conditions.Index()
+                from input in Inputs
+                where IsWrittenIn(input, WithEntries(condition.Item))
+                select CreateConditionControl(input, condition.Index));
+            if (isStudy) controls.Add(CreateStrategyControl());
+            controls.Add(EnvironmentControls.Seeds);
+            return controls.DistinctBy(control => control.Id);
+        }
+    }
 
     /// <summary>The scenario's own keys, which follow those of its sets in <c>layers</c>.</summary>
     private YamlMapping ScenarioLayer => layers[^1];
@@ -78,6 +83,13 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         .SelectMany(key => key.EachIn(keys).Take(MaxEntries))
         .Aggregate(keys, (all, key) => all.With(key.Path, key.ValueIn(keys)));
 
+    private LiveControl ControlFor(InputPath input)
+    {
+        if (input.Field == CanaryFormat.Key) return CreateCanaryControl(input);
+        if (isStudy && input.Root == ModelFormat.Epoch) return CreateTargetControl(input);
+        return input.IsEnvironment ? CreateSharedControl(input) : CreateSetControl(input);
+    }
+
     private bool IsOffered(InputPath input)
     {
         if (layers.Any(layer => IsWrittenIn(input, layer))) return true;
@@ -88,8 +100,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         static bool IsAccess(NodeSpec node) => node.Role == Role.Access;
     }
 
-    /// <summary>Whether another control has a key of the scenario's entry: a usual one, or that of its other size.
-    /// </summary>
+    /// <summary>Whether another control edits a key of a fault: the offline or delay control, or the control for a count where this key is the share, or the reverse.</summary>
     private bool IsCovered(EntryKey? key) => key?.EntryIn(written) is not null
         && (LastingFault.Offline.IsAt(key, written) || LastingFault.Delay.IsAt(key, written)
             || (key is { IsSize: true, IsFault: true } && key.ValueIn(written) is null));
@@ -142,6 +153,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     /// <summary>A study's target view time, which its sets share.</summary>
     private LiveControl CreateTargetControl(InputPath input)
     {
+        // Offer multiples of 50 ms that every set's cruise control can hold.
         string[] stops = [.. StopsOf(input.Field).Where(stop => stop is [.., '0' or '5', '0', 'm', 's']
             && sets.All(set => CanHoldTarget(Effective(scenario, written, set.Keys), GoDuration.Parse(stop))))];
         return CreateControl(input, layers, source => source.Written) with { Stops = _ => stops };
@@ -152,9 +164,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     {
         try
         {
-            return StudyRules.CanHold(ParameterFormat.Section.Read(
-                RelativeDuration.In(new SectionReader(set).Only(ParameterFormat.FlagFields), target)).CruiseControl,
-                    target);
+            YamlMapping flags = RelativeDuration.In(new SectionReader(set).Only(ParameterFormat.FlagFields), target);
+            return StudyRules.CanHold(ParameterFormat.Section.Read(flags).CruiseControl, target);
         }
         catch (ScenarioException)
         {
@@ -164,21 +175,25 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
     private LiveControl CreateSetControl(InputPath input)
     {
-        string parameters = ModelFormat.Parameters.Key;
         LiveControl control = CreateControl(input, layers, ForDisplay);
+        bool editsStudyParameters = isStudy && !addsSets && ParameterFormat.Written.Contains(input.Root);
         return UnlessSwept(control with
         {
             ChangesCandidate = true,
-            Write = addsSets || !isStudy || !ParameterFormat.Written.Contains(input.Root) ? control.Write
-                : (keys, value) => keys.With(parameters,
-                    control.Write(Flags.Expand(keys.Find(parameters) as YamlMapping ?? Yaml.Mapping()), value)
-                        .With("flags", Flags.Remaining(keys.Find(parameters)))),
+            Write = editsStudyParameters ? WriteUnderParameters : control.Write,
             Disabled = _ =>
                 isStudy && input.Field == ParameterFormat.Enabled ? "A study's schedule needs cruise control." : null,
             Caveat = source =>
                 control.Read(source) is Field.None && !control.Stops(source).Any(stop => stop is Field.None)
                 && input.Path.Split('.') is [.., var section, _] ? $"A value turns '{section}' on." : null,
         });
+
+        YamlMapping WriteUnderParameters(YamlMapping keys, string value)
+        {
+            YamlNode? parameters = keys.Find(ModelFormat.Parameters.Key);
+            YamlMapping edited = control.Write(Flags.Expand(parameters as YamlMapping ?? Yaml.Mapping()), value);
+            return keys.With(ModelFormat.Parameters.Key, edited.With("flags", Flags.Remaining(parameters)));
+        }
     }
 
     /// <summary>A control that edits a condition. In a set, the same key would cancel the condition.</summary>
@@ -210,12 +225,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     {
         string[] values = [.. writers.Where(mapping => IsWrittenIn(input, mapping))
             .Select(mapping => Text(input, input.WrittenIn(mapping)))];
-        string[] stops = hasOrderings ? AllowedWords(input)
-            : input is { BelongsToStudy: true, Field.Stops: not null } ? [.. StopsOf(input.Field)
-                .Union(AllowedWords(input).Intersect(values))]
-            : [.. DeriveStops(input, values)
-                .Where(stop => IsValidWith(input, writers.First(mapping => IsWrittenIn(input, mapping)), stop))];
-        // A set cannot unset what the scenario writes.
+        string[] stops = StopsFor(input, writers, values);
+        // Offer 'auto', which removes the key, only if the scenario does not write it: a set cannot unset that.
         if (input.Entry is not { IsHappening: true } && input.ValueIn(Effective(scenario, written)) is null)
             stops = [Automatic, .. stops];
         return new LiveControl(input.Names[0], input.Label,
@@ -226,6 +237,15 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
             Stops = _ => stops is ["false", "true"] or [_] ? [] : stops,
             Most = input.Field.Range?.Kind is RangeKind.Rate ? null : "168h",
         };
+    }
+
+    private string[] StopsFor(InputPath input, YamlMapping[] writers, string[] values)
+    {
+        if (hasOrderings) return AllowedWords(input);
+        if (input is { BelongsToStudy: true, Field.Stops: not null })
+            return [.. StopsOf(input.Field).Union(AllowedWords(input).Intersect(values))];
+        return [.. DeriveStops(input, values)
+            .Where(stop => IsValidWith(input, writers.First(mapping => IsWrittenIn(input, mapping)), stop))];
     }
 
     private static YamlScalar? NodeOf(string value) => value is Automatic ? null : Yaml.Word(value.Trim('[', ']'));
@@ -250,12 +270,16 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     }
 
     /// <summary>Whether the input's whole section is valid with a value.</summary>
-    private bool IsValidWith(InputPath input, YamlMapping layer, string value) => value.Length > 0
-        && input.Put(Effective(scenario, written, layer), Yaml.Word(value)) is var keys
-        && (!isStudy || !input.Field.IsCruiseControl || CanHoldTarget(keys, scenario.Sets[0].Epoch.TargetView))
-        && keys.Find(input.Root.Key) is { } section
-        && !(input.Root.Shape is UnreadShape { Inner: [var shape] } ? shape : input.Root.Shape)
-            .Mistakes(section, isComplete: true).Any();
+    private bool IsValidWith(InputPath input, YamlMapping layer, string value)
+    {
+        if (value.Length == 0) return false;
+        YamlMapping keys = input.Put(Effective(scenario, written, layer), Yaml.Word(value));
+        if (isStudy && input.Field.IsCruiseControl && !CanHoldTarget(keys, scenario.Sets[0].Epoch.TargetView))
+            return false;
+        if (keys.Find(input.Root.Key) is not { } section) return false;
+        var shape = input.Root.Shape is UnreadShape { Inner: [var inner] } ? inner : input.Root.Shape;
+        return !shape.Mistakes(section, isComplete: true).Any();
+    }
 
     /// <summary>The canaries. A number goes under <c>count</c> or <c>share</c>, to keep the file's soak time.</summary>
     private LiveControl CreateCanaryControl(InputPath input) => CreateSetControl(input) with
@@ -295,20 +319,24 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private YamlMapping ForDisplay(ControlSource source) =>
         shown.GetValue(source, _ => Effective(source.Scenario, source.Written, source.Own.Keys));
 
-    private static YamlMapping Effective(Scenario now, YamlMapping keys, params YamlMapping[] top) =>
-        Overrides.Merged([now.Inherited.With(Study, keys.Find(Study)), .. top]) is var all && all.Find(Study) is null
-            ? all
-            : all.With(StudyOf(all).Keys);
+    /// <summary>The keys that apply: the inherited ones and the scenario's study, merged with any overrides.</summary>
+    private static YamlMapping Effective(Scenario now, YamlMapping keys, params YamlMapping[] top)
+    {
+        YamlMapping merged = Overrides.Merged([now.Inherited.With(Study, keys.Find(Study)), .. top]);
+        return merged.Find(Study) is null ? merged : merged.With(StudyOf(merged).Keys);
+    }
 
     private static WrittenStudy StudyOf(YamlMapping keys) => StudyFormat.Key.Read(keys.Find(Study)!);
 
     private static string[] AllowedWords(InputPath input) => AllowedWords(input.Field.Shape.Schema(isPartial: true));
 
-    private static string[] AllowedWords(JsonNode? schema) =>
-        schema!["anyOf"] is JsonArray any ? [.. any.SelectMany(AllowedWords)]
-        : schema["enum"] is JsonArray words ? [.. words.Select(word => word!.ToString())]
-        : schema["type"]?.ToString() is "boolean" ? ["false", "true"]
-        : schema["const"]?.ToString() is { } only and not "0" ? [only] : [];
+    private static string[] AllowedWords(JsonNode? schema)
+    {
+        if (schema!["anyOf"] is JsonArray alternatives) return [.. alternatives.SelectMany(AllowedWords)];
+        if (schema["enum"] is JsonArray words) return [.. words.Select(word => word!.ToString())];
+        if (schema["type"]?.ToString() is "boolean") return ["false", "true"];
+        return schema["const"]?.ToString() is { } constant and not "0" ? [constant] : [];
+    }
 
     /// <summary>A value in one spelling, so that equal values compare equal.</summary>
     private static string Text(InputPath input, YamlNode? value) => value switch
@@ -319,6 +347,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
             Scalars.Truth.TextOf(Scalars.Truth.Read(value)),
         _ when input.Field is Field<long> share && share.Shape.Takes(Yaml.Word("1%")) && share.Shape.Takes(value) =>
             Scalars.Percent.TextOf(share.Read(value)),
+        // A duration, which ends with its unit.
         YamlScalar { Text: [.., >= 'a'] } when RestoreFormat.Ages.Takes(value) =>
             FlowText.Format(InputPath.Scaled(value, time => time)),
         _ => FlowText.Format(value),

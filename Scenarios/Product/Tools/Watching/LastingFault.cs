@@ -4,9 +4,10 @@ using static FlowSim.Scenarios.Watching.EnvironmentEdit;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>A fault that lasts the whole run, and that a control adds, changes or removes in all sets.</summary>
-/// <param name="Kind">Its key in an entry of <c>faults</c>.</param>
-/// <param name="Matches">Whether the control can express such a fault, given with the value of that key.</param>
+/// <summary>A fault that lasts the whole run, and that a control of the live page adds, changes or removes in all sets.</summary>
+/// <remarks>A layer is the YAML of a scenario, set or variant. It has its own <c>faults</c> list, or overrides single values of the scenario's by a path such as <c>faults.crash.share</c>. Such a path counts entries, so it must be updated when one is added or removed.</remarks>
+/// <param name="Kind">The fault's key in an entry of <c>faults</c>.</param>
+/// <param name="Matches">Whether the control can express a fault, given parsed and as the YAML under that key.</param>
 internal sealed record LastingFault(string Kind, Func<WrittenFault, YamlMapping, bool> Matches)
 {
     private const string Faults = "faults";
@@ -21,37 +22,44 @@ internal sealed record LastingFault(string Kind, Func<WrittenFault, YamlMapping,
     public static readonly LastingFault Delay = new("slow-link", (fault, value) =>
         fault is WrittenFault.Link { From: null, To: null } && value.Entries is [{ Key.Text: "extra" }]);
 
-    /// <summary>Its entry in a scenario's or set's own list; null for none.</summary>
+    /// <summary>This fault's entry in a layer's own list; null for none.</summary>
     public YamlMapping? EntryIn(YamlMapping layer) => ListOf(layer).FirstOrDefault(entry =>
-        entry.Find(Kind) is YamlMapping value && FaultFormat.Shape.Read(entry) is var fault
-        && (fault.During.From, fault.During.Until) == (SimTime.Zero, SimTime.Never) && Matches(fault, value));
+    {
+        if (entry.Find(Kind) is not YamlMapping value) return false;
+        WrittenFault fault = FaultFormat.Shape.Read(entry);
+        return fault.During.From == SimTime.Zero && fault.During.Until == SimTime.Never && Matches(fault, value);
+    });
 
-    /// <summary>Whether a path leads to its entry in a layer's own list.</summary>
+    /// <summary>Whether a path leads to this fault's entry in a layer's own list.</summary>
     public bool IsAt(EntryKey key, YamlMapping layer) =>
         EntryIn(layer) is { } entry && ReferenceEquals(entry, key.EntryIn(layer));
 
-    /// <summary>Whether a set has its own value.</summary>
+    /// <summary>Whether a set changes this fault, by its own list or by a path.</summary>
     public bool IsOverriddenBy(YamlMapping set, YamlMapping scenario) => HasList(set)
         ? FlowText.Inner(Yaml.List(EntryIn(set))) != FlowText.Inner(Yaml.List(EntryIn(scenario)))
         : ListEdits.In(set).Any(edit => IsAt(edit.Key, scenario));
 
-    /// <summary>Whether the sets count it differently among the faults of its kind, and so draw other nodes for it.
-    /// </summary>
+    /// <summary>Whether this fault has different positions among the faults of its kind in different sets. The position seeds the choice of nodes, so the sets would get different ones.</summary>
     public bool IsDrawnDifferently(YamlMapping scenario) => LiveControl.Entries(scenario.Find("sets"))
         .OfType<YamlMapping>().Where(HasList).Append(scenario)
         .Select(layer => ListOf(layer).TakeWhile(entry => !ReferenceEquals(entry, EntryIn(layer)))
             .Count(entry => entry.Find(Kind) is not null)).Distinct().Count() > 1;
 
-    /// <summary>Writes it into the scenario's list and the sets' own. Paths keep leading to their faults.</summary>
+    /// <summary>Writes this fault into the scenario's list and the sets' own, and updates all paths.</summary>
     /// <param name="value">The value of <see cref="Kind"/>; null removes the fault.</param>
     /// <exception cref="ScenarioException">A set or variant depends on the fault as it is.</exception>
     public YamlMapping Put(YamlMapping scenario, YamlMapping? value)
     {
         YamlMapping edited = PutInList(scenario, value);
         YamlMapping InVariant(YamlMapping variant) => Readdress(variant, scenario, edited, isSet: false);
-        YamlMapping all = ChangeEach(edited, "sets", set => HasList(set) && PutInList(set, value) is var mapping
-            ? Readdress(mapping, set, mapping, isSet: true)
-            : Readdress(set, scenario, edited, isSet: true));
+        YamlMapping UpdateSet(YamlMapping set)
+        {
+            if (!HasList(set)) return Readdress(set, scenario, edited, isSet: true);
+            YamlMapping editedSet = PutInList(set, value);
+            return Readdress(editedSet, set, editedSet, isSet: true);
+        }
+
+        YamlMapping all = ChangeEach(edited, "sets", UpdateSet);
         all = ChangeEach(all, "assumed", assumption => ChangeEach(assumption, "instead", InVariant));
         return ChangeEach(all, "conditions", InVariant).With(Faults, ListOf(edited));
     }
@@ -73,7 +81,7 @@ internal sealed record LastingFault(string Kind, Func<WrittenFault, YamlMapping,
         return layer.With(Faults, Yaml.List(faults));
     }
 
-    /// <summary>Rewrites a layer's paths into a list, as an entry more or less changes how they count.</summary>
+    /// <summary>Rewrites a layer's paths so that they lead to the same faults after a list has changed.</summary>
     private YamlMapping Readdress(YamlMapping layer, YamlMapping before, YamlMapping after, bool isSet)
     {
         (EntryKey Key, YamlNode Value)[] edits =

@@ -14,8 +14,7 @@ namespace FlowSim.Scenarios.Watching;
 /// <param name="Own">The name and keys of the set that the controls show.</param>
 internal sealed record ControlSource(YamlMapping Written, Scenario Scenario, ParameterSet Set, NamedSet Own)
 {
-    /// <summary>The keys as they are run. Unlike <see cref="Written"/>, they may have a fault more or less than the
-    /// file, so a fault's place in them does not identify it.</summary>
+    /// <summary>The YAML that is simulated. Unlike <see cref="Written"/>, it includes the faults that controls added or removed, so a fault's position in it may differ from that in the file.</summary>
     public YamlMapping Final { get; init; } = Written;
 }
 
@@ -38,7 +37,7 @@ internal sealed record LiveControl(
     /// <summary>Whether it may add or remove an entry of <c>faults</c>.</summary>
     public bool AddsFault { get; init; }
 
-    /// <summary>What identifies it in another version of the file, in which a fault may have another place.</summary>
+    /// <summary>Identifies the control across versions of the file. For a fault's value, it describes the fault, whereas the ID has the fault's position.</summary>
     public string Anchor { get; init; } = Id;
 
     /// <summary>Slider positions in ascending order; empty for no slider.</summary>
@@ -66,23 +65,26 @@ internal sealed record LiveControl(
     {
         List<string> stops = [.. Stops(start)];
         string initial = Read(start);
-        if (stops.Count == 0 || initial.Split("..").Average(NumberOf) is not { } value
-            || (NumberOf(initial) is not null && stops.Exists(stop => NumberOf(stop) == value))) return stops;
+        // A range such as 1..3 is placed at its middle.
+        if (stops.Count == 0 || initial.Split("..").Average(NumberOf) is not { } value) return stops;
+        if (NumberOf(initial) is not null && stops.Exists(stop => NumberOf(stop) == value)) return stops;
         int above = stops.FindIndex(stop => NumberOf(stop) > value);
         stops.Insert(above >= 0 ? above : stops.FindLastIndex(stop => NumberOf(stop) is not null) + 1, initial);
         return stops;
     }
 
     /// <summary>The index of the slider position that is nearest to a value.</summary>
-    public static int PositionOf(string value, IReadOnlyList<string> stops) => NumberOf(value) is { } number
-        ? stops.Index().Where(stop => NumberOf(stop.Item) is not null)
-            .OrderBy(stop => Math.Abs(NumberOf(stop.Item)!.Value - number)).FirstOrDefault().Index
-        : Math.Max(0, stops.ToList().IndexOf(value));
+    public static int PositionOf(string value, IReadOnlyList<string> stops)
+    {
+        if (NumberOf(value) is not { } number) return Math.Max(0, stops.ToList().IndexOf(value));
+        return stops.Index().Where(stop => NumberOf(stop.Item) is not null)
+            .OrderBy(stop => Math.Abs(NumberOf(stop.Item)!.Value - number)).FirstOrDefault().Index;
+    }
 
     /// <summary>Parses a control's value as a number; null if it is not numeric.</summary>
     public static decimal? NumberOf(string value) => TuneFormat.NumberOf(value.TrimEnd('%'));
 
-    /// <summary>A key's declared positions, with each <c>FIRST..LAST/STEP</c> written out.</summary>
+    /// <summary>A key's declared slider positions, in which "10..30/10ms" stands for 10ms, 20ms and 30ms.</summary>
     public static string[] StopsOf(Field key) => [.. key.Stops!.Split(' ', StringSplitOptions.RemoveEmptyEntries)
         .SelectMany(stop => Regex.Split(stop, @"\.\.|/([0-9.]+)") is [var first, var last, var step, var unit]
             ? Steps(NumberOf(first)!.Value, NumberOf(last)!.Value, NumberOf(step)!.Value, unit)

@@ -15,16 +15,15 @@ internal sealed record SeedConfirmation(ulong FirstSeed, int Count, string Input
     public string Seeds => FormattableString.Invariant($"{FirstSeed}..{LastSeed}");
 }
 
-/// <summary>The edits before an action that discarded some.</summary>
-/// <param name="What">What the action discarded.</param>
+/// <summary>An undo point: the edits before an action that discarded some, and what it discarded, in words.</summary>
 internal sealed record DiscardedEdits(string What, LiveEdits Edits);
 
-/// <summary>All edits made to one scenario on the live page.</summary>
+/// <summary>All edits made to one scenario on the live page. The controls turn one parameter set, the base, into a new one, the candidate. Pinning a candidate keeps it in the comparison.</summary>
 internal sealed record LiveEdits
 {
     private const int MaxUndos = 20;
 
-    /// <summary>The scenario's entry in <see cref="ScenarioRenaming.Contents"/>.</summary>
+    /// <summary>A hash of the scenario, by which these edits follow it if it is renamed (<see cref="ScenarioRenaming.Contents"/>).</summary>
     public string? Content { get; init; }
 
     /// <summary>The changed controls, most recent last.</summary>
@@ -36,7 +35,7 @@ internal sealed record LiveEdits
     /// <summary>The base's keys, by which it is found after a renaming.</summary>
     public string? FromKeys { get; init; }
 
-    /// <summary>The set that the values last made of the base; null for none.</summary>
+    /// <summary>The last valid candidate: the base with the entered values; null for none.</summary>
     public NamedSet? Candidate { get; init; }
 
     /// <summary>Former candidates that stay in the comparison.</summary>
@@ -69,7 +68,7 @@ internal sealed record LiveEdits
         ],
     };
 
-    /// <summary>A copy without a candidate, whose controls show a set; null for the first.</summary>
+    /// <summary>A copy without a candidate, whose controls show the given set, or for null the first.</summary>
     public LiveEdits StartingAt(string? set) => this with
     {
         From = set,

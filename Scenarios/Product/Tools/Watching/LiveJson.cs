@@ -6,10 +6,9 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The state of a session as live.js reads it; its JSDoc types describe the fields.</summary>
+/// <summary>Serializes the state of a <c>watch</c> session for live.js, whose JSDoc types describe the fields.</summary>
 internal static class LiveJson
 {
-    /// <summary>Serializes the state.</summary>
     /// <param name="drawn">The result revision that the browser already has, which is not resent.</param>
     public static string Serialize(LiveState state, long drawn) => new JsonObject
     {
@@ -53,21 +52,28 @@ internal static class LiveJson
         ["notes"] = Texts([.. draft.Notes, .. scenario.Remark is { } remark ? [remark] : (string[])[]]),
         ["estimates"] = Texts(StudyEstimates.Of(draft.Scenario).Lines(draft.Plan.Select(run => run.Set.Name))),
         ["tried"] = Math.Max(state.Tried.Count, state.Edits.Pins.Count),
+        // The number of the confirmation that is shown, from 1; 0 for none.
         ["confirmation"] = state.Edits.Confirmations.ToList().FindIndex(other => other == draft.Confirmation) + 1,
         ["freshSeeds"] = draft.Confirmation?.Seeds,
         ["flags"] = FlagWarning(state, draft.Now.Set.Name)
             + CopiedFlags.Format(draft.Scenario, draft.Now.Set),
         ["flagsOf"] = draft.Now.Own.Name,
         ["fileName"] = scenario.FileName,
-        ["command"] = $"{CommandHint.Executable} run {Quote.Argument(scenario.FileName)}"
-            + (draft.Scenario.Variant is not null
-                || draft.File.Scenarios.Count(candidate => candidate.Variant is null) > 1
-                ? $" --scenario {Quote.Argument(scenario.Name)}"
-                : "") + CommandHint.SeedsOption(draft.File.SeedCount),
+        ["command"] = RunCommandFor(scenario, draft),
         ["needs"] = Texts(draft.Needs),
     };
 
-    /// <summary>The pins and the confirmation that the session keeps, but that the result lacks.</summary>
+    /// <summary>The command that simulates the downloaded draft.</summary>
+    private static string RunCommandFor(LiveScenario scenario, LiveDraft draft)
+    {
+        bool needsName = draft.Scenario.Variant is not null
+            || draft.File.Scenarios.Count(candidate => candidate.Variant is null) > 1;
+        return $"{CommandHint.Executable} run {Quote.Argument(scenario.FileName)}"
+            + (needsName ? $" --scenario {Quote.Argument(scenario.Name)}" : "")
+            + CommandHint.SeedsOption(draft.File.SeedCount);
+    }
+
+    /// <summary>Notices on pinned sets and on a confirmation that the session keeps, but that do not apply at present.</summary>
     private static IEnumerable<string> Suspended(LiveState state)
     {
         foreach (NamedSet pin in state.Edits.Pins.Where(pin => pin.Problem is not null))
@@ -99,8 +105,7 @@ internal static class LiveJson
             ["value"] = value,
             ["start"] = control.Read(draft.Start),
             ["stops"] = Texts(stops),
-            ["position"] = LiveControl.PositionOf(stops.Contains(value) ? value : effective,
-                stops),
+            ["position"] = LiveControl.PositionOf(stops.Contains(value) ? value : effective, stops),
             ["choices"] = Texts(control.Choices),
             ["isSwitch"] = control.IsSwitch,
             ["isMenu"] = stops.Count > 0 && !stops.Any(stop => stop.Any(char.IsAsciiDigit)),

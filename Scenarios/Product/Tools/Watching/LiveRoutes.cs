@@ -10,11 +10,9 @@ namespace FlowSim.Scenarios.Watching;
 /// <summary>
 /// HTTP routes of the live page. No request names a file: a change is a control name and a short text.
 /// </summary>
-/// <param name="session">The page's state.</param>
 /// <param name="fileName">The name of the user's file.</param>
 internal sealed class LiveRoutes(LiveSession session, string fileName)
 {
-    /// <summary>Maximum length of a name or value.</summary>
     public const int LongestValue = 200;
 
     private const string Policy = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
@@ -75,6 +73,7 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
         }
     }
 
+    /// <summary>The fields of a change; null if the body has unknown, repeated or long ones, or control characters.</summary>
     private static Dictionary<string, string>? Fields(byte[] body)
     {
         try

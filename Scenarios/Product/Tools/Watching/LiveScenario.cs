@@ -7,7 +7,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Watching;
 
 /// <summary>A scenario of the watched file, and the drafts (edited copies) made from it on the live page.</summary>
-/// <remarks>Every draft is written as YAML and parsed again, so the download always matches the screen.</remarks>
+/// <remarks>The controls turn one parameter set, the base, into a candidate, which a draft adds to the file's sets, together with the pins (earlier candidates). Every draft is written as YAML and parsed again, so the download always matches the screen.</remarks>
 internal sealed class LiveScenario
 {
     public const string BaselineMoved = "This changes the schedule or window that all sets share. They are all "
@@ -23,9 +23,6 @@ internal sealed class LiveScenario
     private readonly NamedSet[] sets;
     private readonly Lazy<LiveControl[]> controls;
 
-    /// <param name="file">The user's file.</param>
-    /// <param name="scenario">One of its scenarios.</param>
-    /// <param name="all">All planned runs of the file.</param>
     public LiveScenario(ScenarioFile file, Scenario scenario, IReadOnlyList<PlannedRun> all)
     {
         (this.file, this.scenario) = (file, scenario);
@@ -68,17 +65,29 @@ internal sealed class LiveScenario
     public bool AddsSets { get; }
 
     /// <summary>A note for the live page on how the controls apply, or null.</summary>
-    public string? Remark => IsStudy && !AddsSets
-        ? "'rare-cause' allows no paired verdict. The controls change the study itself, so there is nothing to pin."
-        : !AddsSets ? $"This {(scenario.Grid is null ? "map" : "grid")} has one parameter set. The controls change it, "
-            + "so there is nothing to pin."
-        : scenario.Tune is not null ? "The search does not run here; use 'flowsim run'."
-        : null;
+    public string? Remark
+    {
+        get
+        {
+            if (AddsSets) return scenario.Tune is null ? null : "The search does not run here; use 'flowsim run'.";
+            if (IsStudy)
+                return "'rare-cause' allows no paired verdict. The controls change the study itself, so there is "
+                    + "nothing to pin.";
+            return $"This {(scenario.Grid is null ? "map" : "grid")} has one parameter set. The controls change it, "
+                + "so there is nothing to pin.";
+        }
+    }
 
+    /// <summary>Whether the sweep applies to every set, instead of adding sets.</summary>
     private bool IsCrossed => SweepFactors.AreCrossed(written);
 
-    private string? AxisOfSets => scenario.Map?.Text is not { } map ? null
-        : map.X.IsSets ? "x" : map.Y.IsSets ? "y" : null;
+    /// <summary>The axis of the scenario's map that lists parameter sets; null for none.</summary>
+    private string? AxisOfSets => scenario.Map?.Text switch
+    {
+        { X.IsSets: true } => "x",
+        { Y.IsSets: true } => "y",
+        _ => null,
+    };
 
     /// <summary>The parameter sets from which the user can start editing.</summary>
     public IEnumerable<NamedSet> SetsOf(LiveEdits edits) =>
@@ -99,7 +108,7 @@ internal sealed class LiveScenario
         .Select(i => i == 1 ? wanted : FormattableString.Invariant($"{wanted}-{i}"))
         .First(name => !sets.Concat(edits.Pins).Any(set => set.HasName(name)));
 
-    /// <summary>A name for the candidate, made of its changes if they fit.</summary>
+    /// <summary>A name for a new pin: its changes, such as "KI=0.06", if they make a short and valid name; otherwise "pin-1" and so on.</summary>
     public string NameCandidate(LiveEdits edits, LiveDraft draft)
     {
         IEnumerable<string> changes =
@@ -111,8 +120,9 @@ internal sealed class LiveScenario
                 : $"{(IsStudy ? key : control.Label.Replace(' ', '-'))}={value}";
         string from = StartOf(edits).Name;
         string name = string.Join('+', from == SetsOf(edits).First().Name ? changes : changes.Prepend(from));
-        return FreeName(name.Length <= 36 && Scalars.SetName.Takes(Yaml.Word(name)) ? Scalars.CanonicalSetName(name)
-            : FormattableString.Invariant($"pin-{edits.Pins.Count + 1}"), edits);
+        bool isUsable = name.Length <= 36 && Scalars.SetName.Takes(Yaml.Word(name));
+        string numbered = FormattableString.Invariant($"pin-{edits.Pins.Count + 1}");
+        return FreeName(isUsable ? Scalars.CanonicalSetName(name) : numbered, edits);
     }
 
     /// <summary>Why edits are invalid; null if they are valid.</summary>
@@ -162,8 +172,11 @@ internal sealed class LiveScenario
         }
 
         ControlSource ofFile = SourceOf(StartOf(edits));
-        if (edits.Values.Select(value => value.Control.ChangesCandidate ? null : value.Control.Disabled(ofFile))
-            .FirstOrDefault(why => why is not null) is { } refusal) throw new ScenarioException(refusal);
+        foreach (LiveControl control in edits.Values.Select(value => value.Control))
+        {
+            if (!control.ChangesCandidate && control.Disabled(ofFile) is { } why) throw new ScenarioException(why);
+        }
+
         LiveDraft draft = BuildDraft(edits, seeds);
         foreach (LiveControl control in edits.Values.Select(value => value.Control))
         {
@@ -173,7 +186,7 @@ internal sealed class LiveScenario
                 throw new ScenarioException($"this control accepts at most {most}; write larger values in the file");
         }
 
-        // An environment that is back at its start gives each set its own value again.
+        // If a control of the environment is back at its initial value, drop the edit, so that the sets' overrides return.
         if (edits.Values.FirstOrDefault(value => value.Control.IsEnvironment && !draft.IsChanged(value.Control))
             is { } undone) return Draft(edits.With(undone.Control, ""), seeds);
 
@@ -191,20 +204,18 @@ internal sealed class LiveScenario
     private LiveDraft BuildDraft(LiveEdits edits, string? seeds)
     {
         NamedSet from = StartOf(edits);
-        ILookup<bool, ControlValue> isOfSet =
-            edits.Values.ToLookup(value => value.Control.ChangesCandidate && (AddsSets || !IsStudy));
-        NamedSet? changed = !isOfSet[true].Any() ? null
-            : new NamedSet(AddsSets ? FreeName("candidate", edits) : from.Name, ApplyValues(from.Keys, isOfSet[true]));
+        ControlValue[] setValues = [.. edits.Values.Where(EditsSet)];
+        ControlValue[] scenarioValues = [.. edits.Values.Where(value => !EditsSet(value))];
+        NamedSet? changed = setValues.Length == 0 ? null
+            : new NamedSet(AddsSets ? FreeName("candidate", edits) : from.Name, ApplyValues(from.Keys, setValues));
         YamlMapping edited = written.With(TuneFormat.Tune.Key, null);
         if (AddsSets) edited = AppendSets(edited, changed is null ? edits.ValidPins : [.. edits.ValidPins, changed]);
         else if (changed is not null)
             edited = edited.With(SweepFormat.Sweep.Key, null).With(Sets, WrittenOut([changed]));
-        // The environment follows the sets, so that it reaches all. Faults are added and removed last and in a fixed
-        // order, so that the other controls find theirs where the file has them.
-        edited = ApplyValues(edited, isOfSet[false].Where(value => !value.Control.AddsFault));
-        YamlMapping keys = ApplyValues(edited,
-            Controls.Where(control => control.AddsFault)
-                .Join(isOfSet[false], control => control, value => value.Control, (_, value) => value));
+        // Edit the environment after adding the sets, so that it applies to all. Add and remove faults last and in the order of the controls, so that the other controls find their faults where the file has them.
+        edited = ApplyValues(edited, scenarioValues.Where(value => !value.Control.AddsFault));
+        YamlMapping keys = ApplyValues(edited, Controls.Where(control => control.AddsFault)
+            .SelectMany(control => scenarioValues.Where(value => value.Control == control)));
         if (QuestionAfter(edits, from) is { } question) keys = keys.With("question", Yaml.Quoted(question));
         if (seeds is not null) keys = keys.With("seeds", seeds);
 
@@ -213,7 +224,7 @@ internal sealed class LiveScenario
         var parsed = ScenarioFile.Of(
             SourceFiles.Unpack(new PackedFiles(FileName, Encoding.UTF8.GetBytes(text), file.Files.Pack().Included)),
             others: file.Others);
-        Scenario current = parsed.Scenarios.First(candidate => candidate.Name == Name);
+        Scenario current = parsed.Scenarios.First(other => other.Name == Name);
         IReadOnlyList<PlannedRun> runs = RunsOf(current, Plan.Of(parsed, plan[0].ChecksInvariants));
         ParameterSet start = Find(scenario, from.Name) ?? Find(current, from.Name)!;
         HashSet<string> fileNotes =
@@ -232,6 +243,8 @@ internal sealed class LiveScenario
                     .Where(note => !fileNotes.Contains(WithoutPositions(note))),
             ],
         };
+
+        bool EditsSet(ControlValue value) => value.Control.ChangesCandidate && (AddsSets || !IsStudy);
     }
 
     /// <summary>The file's question with the scenario-wide edits, which it may contradict; null without any.</summary>
@@ -343,7 +356,10 @@ internal sealed class LiveScenario
         : $"\n# Needs these files, relative to this one: {ScenarioException.OneLine(string.Join(", ", includes))}\n";
 
     /// <summary>Strips line numbers and the grid cell name from a note, since edits change both.</summary>
-    private string WithoutPositions(string note) =>
-        Regex.Replace(scenario.Grid is null && !IsStudy ? note : Regex.Replace(note, @"^\S+: | \(also .*\)\z", ""),
-            @"line \d+|\S+:\d+:\d+", "");
+    private string WithoutPositions(string note)
+    {
+        // Remove "CELL: " at the start, and " (also OTHER CELLS)" at the end.
+        if (scenario.Grid is not null || IsStudy) note = Regex.Replace(note, @"^\S+: | \(also .*\)\z", "");
+        return Regex.Replace(note, @"line \d+|\S+:\d+:\d+", "");
+    }
 }

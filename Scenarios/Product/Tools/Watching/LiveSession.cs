@@ -7,6 +7,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Watching;
 
 /// <summary>The live page's state, shared by all browsers, and the operations that change it.</summary>
+/// <remarks>Each public operation is a new state and a check, which gives the reason if the request does not apply. <see cref="Change"/> runs them: it starts a new generation, cancels the simulation of the old one, plans the draft and saves the session. A pin is a candidate set that the user keeps for comparison.</remarks>
 /// <param name="files">Saves each change; null to save none.</param>
 internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
 {
@@ -41,8 +42,6 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     }
 
     /// <summary>Loads the user's file, keeping the edits.</summary>
-    /// <param name="selection">The scenarios to offer.</param>
-    /// <param name="checksInvariants">Whether invariants are checked.</param>
     public void Load(Func<ScenarioFile> read, Selection selection, bool checksInvariants = true) => Change(before =>
     {
         try
@@ -83,10 +82,11 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
         _ => null);
 
     /// <summary>Keeps the candidate in the comparison. The controls keep their values.</summary>
-    public void Pin() => Edit(now => now.Edits.Pinning(now.Scenario!.NameCandidate(now.Edits, now.Draft!)),
-        now => !now.IsValid || now.Draft!.Candidate is null ? "there is no candidate to pin"
-            : now.Edits.Pins.Count >= MaxPins ? $"at most {MaxPins} sets can be pinned; remove one"
-            : null);
+    public void Pin() => Edit(now => now.Edits.Pinning(now.Scenario!.NameCandidate(now.Edits, now.Draft!)), now =>
+    {
+        if (!now.IsValid || now.Draft!.Candidate is null) return "there is no candidate to pin";
+        return now.Edits.Pins.Count >= MaxPins ? $"at most {MaxPins} sets can be pinned; remove one" : null;
+    });
 
     /// <summary>Removes a pin, and a candidate that is based on it.</summary>
     public void Unpin(string set) => Edit(now =>
@@ -114,8 +114,11 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
         foreach ((string scenario, LiveEdits edits) in saved.Edits.Where(pair => pair.Value.HasWork))
             editsByScenario[scenario] = editsByScenario.GetValueOrDefault(scenario, new()).Restoring(edits);
         return WithScenario(before with { Offers = [], Notices = notices }, shown);
-    }, now => now.Scenario is null ? NotLoaded
-        : now.Offers.Any(offer => offer.Name == name) ? null : "there is no such session");
+    }, now =>
+    {
+        if (now.Scenario is null) return NotLoaded;
+        return now.Offers.Any(offer => offer.Name == name) ? null : "there is no such session";
+    });
 
     /// <summary>Repeats the comparison on the same number of seeds, all unused in this session.</summary>
     public void Confirm() => Edit(now =>
@@ -184,6 +187,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
             Update(now => now with { Generation = now.Generation + 1, IsPlanning = true, IsIdle = false });
             work.Cancel();
             work = new CancellationTokenSource();
+            // This state is published if the change throws.
             LiveState after = before with { Error = new ControlError(null, "internal error; see the terminal") };
             try
             {
@@ -206,7 +210,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
                     SavedAs = after.SavedAs,
                     SaveError = after.SaveError,
                     RunError = null,
-                    Progress = new LiveProgress(0, 0),
+                    Progress = new LiveProgress(Share: 0, LaterBroken: 0),
                 });
             }
         }
@@ -286,8 +290,9 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     {
         usedSeeds.UnionWith(editsByScenario.Values.SelectMany(edits => edits.Confirmations)
             .Select(confirmation => confirmation.LastSeed));
-        ulong first = (usedSeeds.Where(seed => seed < long.MaxValue / 2).DefaultIfEmpty().Max() / SeedBlock + 1)
-            * SeedBlock + 1;
+        // Ignore huge seeds, above which there would be no room.
+        ulong highestUsed = usedSeeds.Where(seed => seed < long.MaxValue / 2).DefaultIfEmpty().Max();
+        ulong first = (highestUsed / SeedBlock + 1) * SeedBlock + 1;
         while (Range().Any(usedSeeds.Contains)) first += SeedBlock;
         usedSeeds.UnionWith(Range());
         return first;

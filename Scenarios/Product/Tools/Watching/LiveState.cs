@@ -29,7 +29,7 @@ internal sealed record LiveState
 
     public LiveEdits Edits { get; init; } = new();
 
-    /// <summary>The last valid draft.</summary>
+    /// <summary>The last valid draft: the shown scenario with the edits applied.</summary>
     public LiveDraft? Draft { get; init; }
 
     public ControlError? Error { get; init; }
@@ -40,7 +40,7 @@ internal sealed record LiveState
     /// <summary>The error that stopped the current runs; null if there was none.</summary>
     public string? RunError { get; init; }
 
-    public LiveProgress Progress { get; init; } = new(0, 0);
+    public LiveProgress Progress { get; init; } = new(Share: 0, LaterBroken: 0);
 
     /// <summary>The latest result, which may be of an earlier generation.</summary>
     public LiveScreen? Screen { get; init; }
@@ -50,7 +50,7 @@ internal sealed record LiveState
     /// <summary>The revision in which <see cref="Screen"/> was last set.</summary>
     public long ScreenRevision { get; init; }
 
-    /// <summary>Damaged sessions, and what the file did to the edits, since the last action on the page.</summary>
+    /// <summary>Messages since the last action on the page: on damaged session files, and on edits that a change of the file affected.</summary>
     public IReadOnlyList<string> Notices { get; init; } = [];
 
     /// <summary>The sessions that can be resumed, newest first.</summary>
@@ -73,7 +73,7 @@ internal sealed record LiveState
 
     public bool IsCurrent => IsValid && Screen is not null && ScreenGeneration == Generation;
 
-    /// <summary><see cref="LiveEdits.Tried"/> with the present candidate, once it has a result.</summary>
+    /// <summary>A hash of each candidate set whose results the user has seen, including the present one.</summary>
     public IReadOnlyList<string> Tried
     {
         get

@@ -19,8 +19,7 @@ namespace FlowSim.Scenarios.Watching;
 /// <summary>The result shown on the live page, from the seeds finished so far.</summary>
 /// <param name="Result">The typed result.</param>
 /// <param name="Blocks">The result, as the HTML report holds it.</param>
-/// <param name="Seeds">Number of seeds evaluated.</param>
-/// <param name="OfSeeds">Total number of seeds.</param>
+/// <param name="Seeds">The number of seeds evaluated.</param>
 internal sealed record LiveScreen(ScenarioResult Result, PageBlock[] Blocks, int Seeds, int OfSeeds)
 {
     public string Data => ResultPage.Data(Blocks);
@@ -39,8 +38,7 @@ internal sealed record LiveScreen(ScenarioResult Result, PageBlock[] Blocks, int
 internal sealed record LiveProgress(double Share, int LaterBroken);
 
 /// <summary>Simulates the missing runs of a draft seed by seed, and evaluates the seeds that are complete.</summary>
-/// <remarks>A result always covers a prefix of the seeds, with all their sets, conditions and controls. Taking
-/// runs as they finish would bias it towards short runs.</remarks>
+/// <remarks>A result always covers a prefix of the seeds, with all their sets, conditions and control runs. Taking runs as they finish would bias it towards short runs.</remarks>
 /// <param name="scenario">The user's scenario.</param>
 /// <param name="draft">The scenario with the edits applied.</param>
 /// <param name="records">Finished runs.</param>
@@ -52,7 +50,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             .GroupBy(run => run.Spec.Seed).Select(runs => runs.ToArray()),
     ];
 
-    private readonly ConcurrentDictionary<(RunKey, bool), (RunRecord? Record, Failure? Failure)> finished = new();
+    private readonly ConcurrentDictionary<(RunKey Key, bool IsControl), (RunRecord? Record, Failure? Failure)>
+        finished = new();
     private readonly ConcurrentBag<ulong> brokenSeeds = [];
     private int simulated;
     private int completeSeeds;
@@ -78,7 +77,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
                 bool isOver = simulating.IsCompleted;
                 LiveScreen? screen = Evaluate();
                 HashSet<ulong> onScreen = [.. seeds.Take(shownSeeds).Select(runs => runs[0].Spec.Seed)];
-                double share = simulated / Math.Max(1.0, simulated + seeds.Sum(runs => runs.Length) - finished.Count);
+                int unfinished = seeds.Sum(runs => runs.Length) - finished.Count;
+                double share = simulated / Math.Max(1.0, simulated + unfinished);
                 show(new LiveProgress(share, brokenSeeds.Count(seed => !onScreen.Contains(seed))), screen);
                 if (isOver || shownSeeds == seeds.Length) break;
                 // Limit interim evaluation to 25 % of one core.
@@ -143,15 +143,15 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         (RunRecord? record, Failure? failure) = (records.Find(run), records.FailureOf(run));
         if (record is null && failure is null) return false;
         if (!ScenarioRuns.ShowsViews(run.Scenario)) record = record?.Compact(keepsTimeline: true);
-        if (finished.TryAdd(KeyOf(run), (record, failure)) && !run.IsControl
-            && (record?.Measurement is not { } measured || IsBroken(run, measured)))
+        bool isNew = finished.TryAdd(KeyOf(run), (record, failure));
+        if (isNew && !run.IsControl && (record is null || IsBroken(run, record.Measurement)))
             brokenSeeds.Add(run.Spec.Seed);
         return true;
     }
 
     /// <summary>A control run has the same key as the run that it is derived from, so a flag tells them apart.
     /// </summary>
-    private static (RunKey, bool) KeyOf(PlannedRun run) => (run.Key, run.IsControl);
+    private static (RunKey Key, bool IsControl) KeyOf(PlannedRun run) => (run.Key, run.IsControl);
 
     /// <summary>A condition is meant to disturb the network, so under one only a halt or worse counts.</summary>
     private static bool IsBroken(PlannedRun run, Measurement measured) =>
@@ -170,7 +170,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             draft.Plan.Select(run => run.Scenario).Where(other => other != draft.Scenario).Distinct(), draft.Plan,
             run => keys.Contains(run.Key) ? finished[KeyOf(run)].Record : null,
             [.. runs.Select(run => new FinishedRun(run, Deliveries: 0, finished[KeyOf(run)].Failure, IsReused: false))],
-            null);
+            requested: null);
         loaded = loaded.WithControl(run => finished.GetValueOrDefault(KeyOf(run)).Record ?? records.Find(run));
         PageReport page = new(draft.Plan, draft.IsOriginal
             ? CommandHint.OfPage(options)

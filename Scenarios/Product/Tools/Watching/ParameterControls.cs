@@ -6,7 +6,7 @@ using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The controls of cruise control and the timeout, for scenarios other than upgrade studies.</summary>
+/// <summary>The live page's controls for cruise control and the timeout, in scenarios other than upgrade studies. A control's stops are its slider positions.</summary>
 internal static class ParameterControls
 {
     private const string LongestView = "1m";
@@ -16,23 +16,25 @@ internal static class ParameterControls
     [
         .. Declared(ParameterFormat.ConstantSettings),
         new(EpochFormat.TargetViewTime.Key, EpochFormat.TargetViewTime.Label!,
-            source => GoDuration.FormatFlag(source.Set.Epoch.TargetView),
-            (set, value) => set.Put(null, "epoch", "target-duration").Put(Yaml.Word(value), "epoch",
-                EpochFormat.TargetViewTime.Key))
+            Read: source => GoDuration.FormatFlag(source.Set.Epoch.TargetView),
+            // The view time replaces any target duration.
+            Write: (set, value) => set.Put(null, "epoch", "target-duration")
+                .Put(Yaml.Word(value), "epoch", EpochFormat.TargetViewTime.Key))
         {
             ChangesCandidate = true,
             Most = LongestView,
             // Choose the slider's step so that the epoch's target duration is whole seconds, as required.
             Stops = source => Milliseconds(source.Set.Epoch.TargetView, StopsOf(EpochFormat.TargetViewTime),
-                1_000 / (long)BigInteger.GreatestCommonDivisor(source.Set.Epoch.Views, 100)),
+                multipleOf: 1_000 / (long)BigInteger.GreatestCommonDivisor(source.Set.Epoch.Views, 100)),
             Caveat = source => ((string[])["target-view-time", "target-duration"])
                 .Any(key => Mentions(source.Written.Find("conditions"), key))
                 ? "This also overrides the target that a condition sets."
                 : null,
         },
-        .. Declared(ParameterFormat.FlagSettings.OrderBy(setting => !setting.Field.IsCruiseControl)),
+        .. Declared(ParameterFormat.FlagSettings.OrderByDescending(setting => setting.Field.IsCruiseControl)),
     ];
 
+    /// <summary>A control for each setting that declares stops.</summary>
     private static IEnumerable<LiveControl> Declared(IEnumerable<Setting<Parameters>> settings) =>
         from setting in settings
         where setting.Field.Stops is not null
@@ -45,12 +47,15 @@ internal static class ParameterControls
             ChangesCandidate = true,
             Most = time is null ? null : LongestView,
             Stops = source => time is null ? stops : Milliseconds(time.In(source.Set.Parameters), stops),
-            Disabled = source => setting.Field.IsCruiseControl && !source.Set.Parameters.CruiseControl.Enabled
-                && !source.Set.LiveValues.Contains(new LiveValue(LiveSetting.CruiseEnabled, 1))
+            Disabled = source => setting.Field.IsCruiseControl && !EverHasCruiseControl(source.Set)
                 ? "Cruise control is disabled in this set."
                 : null,
             Caveat = source => Overridden(source, setting.Field.Key),
         };
+
+    /// <summary>Whether cruise control is enabled from the start, or by <c>set-config</c> during the run.</summary>
+    private static bool EverHasCruiseControl(ParameterSet set) =>
+        set.Parameters.CruiseControl.Enabled || set.LiveValues.Contains(new LiveValue(LiveSetting.CruiseEnabled, 1));
 
     /// <summary>
     /// Slider positions: about 200 multiples of a step, up to the declared maximum or twice the current value.

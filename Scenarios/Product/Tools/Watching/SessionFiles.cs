@@ -24,8 +24,6 @@ internal sealed record SavedSession(
 /// <summary>Saves a session as a scenario file, with its edits under a key that other commands ignore.</summary>
 /// <remarks>Each process writes a file of its own, directly in the results folder, where no command removes or moves
 /// one. It replaces only what it last wrote itself.</remarks>
-/// <param name="results">The results folder.</param>
-/// <param name="watched">The user's file.</param>
 internal sealed class SessionFiles(string results, string watched)
 {
     public const string Format = "flowsim-session/1";
@@ -51,6 +49,7 @@ internal sealed class SessionFiles(string results, string watched)
             .OrderByDescending(session => session.Time),
     ];
 
+    /// <summary>Saves the shown draft and all scenarios' edits. No file is created until there are edits.</summary>
     /// <exception cref="IOException">The disk failed or is full; the last saved state is kept.</exception>
     public void Save(LiveDraft draft, OrderedDictionary<string, LiveEdits> all)
     {
@@ -64,7 +63,7 @@ internal sealed class SessionFiles(string results, string watched)
             + BlockText.Format(Yaml.Mapping(
                 ("format", draft.Scenario.Format), ("scenarios", Yaml.List(scenario)), (Key, session)));
         byte[] bytes = Encoding.UTF8.GetBytes($"{text}{Checksum}{Hash(text.Split('\n'))}\n");
-        // A file that somebody edited or moved is theirs now.
+        // If somebody edited or moved the last file, leave it alone and create another.
         if (!File.Exists(Own) || !File.ReadAllBytes(Own).SequenceEqual(saved)) Own = Create(bytes);
         else if (!bytes.SequenceEqual(saved)) NewFile.Replace(Own, stream => stream.Write(bytes));
         saved = bytes;
@@ -89,9 +88,10 @@ internal sealed class SessionFiles(string results, string watched)
             Yaml.Mapping(("seeds", confirmation.Seeds), ("inputs", confirmation.Inputs)))),
         ("tried", edits.Tried));
 
-    /// <summary>Hashes the session's lines. What is left of a damaged one may still be valid YAML.</summary>
-    private static string Hash(string[] lines) => LiveDraft.Hash(lines.SkipWhile(line => !line.StartsWith(
-        $"{Key}:", StringComparison.Ordinal)).Where(line => line is not ("" or ['#', ..])));
+    /// <summary>The checksum of the session's key, without blank lines and comments. It is needed because a truncated session may still be valid YAML.</summary>
+    private static string Hash(string[] lines) => LiveDraft.Hash(lines
+        .SkipWhile(line => !line.StartsWith($"{Key}:", StringComparison.Ordinal))
+        .Where(line => line.Length > 0 && !line.StartsWith('#')));
 
     /// <summary>Null for another file's session, a newer format, or a damaged file.</summary>
     private SavedSession? Read(string path, List<string> problems)
@@ -135,9 +135,9 @@ internal sealed class SessionFiles(string results, string watched)
         Tried = [.. LiveControl.Entries(Find(keys, "tried")).Select(FlowText.Inner)],
     };
 
-    /// <remarks>Its control only names the real one, which <see cref="EditAdoption"/> finds.</remarks>
+    /// <summary>Reads a value with a placeholder control, which <see cref="EditAdoption"/> replaces with the real one.</summary>
     private static ControlValue ReadValue(YamlNode value) => new(
-        new LiveControl(TextOf(value, "control"), TextOf(value, "label"), _ => "", (keys, _) => keys)
+        new LiveControl(TextOf(value, "control"), TextOf(value, "label"), Read: _ => "", Write: (keys, _) => keys)
         {
             Anchor = TextOf(value, "anchor"),
             ChangesCandidate = Find(value, "of-set") is not null,
