@@ -6,14 +6,16 @@ namespace FlowSim.Scenarios.Reading;
 /// Puts each cell of a space-aligned table at the index of its heading. Such text shows an empty cell only as spaces,
 /// so positions are trusted only if the whole table is aligned. Otherwise cells are read in order.
 /// </summary>
-/// <param name="Notes">The note on a row that is read in order, but seems to leave a cell empty.</param>
+/// <param name="Rows">The rows, each a list of cells.</param>
+/// <param name="Notes">At most one warning, on a row that is read in order but seems to leave a cell empty.</param>
 internal sealed record AlignedRows(Line[] Rows, IReadOnlyList<string> Notes)
 {
     public static AlignedRows Of(TableText table, Line header, Line[] rows)
     {
         if (!table.IsAligned || rows.All(row => row.Count >= header.Count)) return new(rows, []);
         Line[] placed = [.. rows.Select(row => IsLabel(header, row) ? row : Placed(header, row)).OfType<Line>()];
-        if (placed.Length == rows.Length && AreFlush(header, [.. placed.Where(row => !IsLabel(header, row))]))
+        bool areAllPlaced = placed.Length == rows.Length;
+        if (areAllPlaced && AreFlush(header, [.. placed.Where(row => !IsLabel(header, row))]))
             return new(placed, []);
         return new(rows, [.. rows.SelectMany(row => MisplacedCellNotes(header, row, table.Separator.Length)).Take(1)]);
     }
@@ -23,8 +25,7 @@ internal sealed record AlignedRows(Line[] Rows, IReadOnlyList<string> Notes)
     /// <summary>Whether a row has only a name or a title, which may have any length.</summary>
     private static bool IsLabel(Line header, Line row) => row is [var only] && only.At.Column <= header[0].At.Column;
 
-    /// <summary>A row with its empty cells; null unless each cell stands under exactly one heading of its own.
-    /// </summary>
+    /// <summary>The row with an empty cell inserted for each heading that it skips; null unless each cell is below exactly one heading of its own.</summary>
     private static List<YamlScalar>? Placed(Line header, Line row)
     {
         List<YamlScalar> cells = [];

@@ -7,6 +7,7 @@ namespace FlowSim.Scenarios.Reading;
 /// </summary>
 internal static class CadenceRows
 {
+    /// <summary>Matches <c>name: value</c>. Group 1 is the name, group 2 a quoted value, and group 3 an array or a bare value.</summary>
     private const string Any = """(\w+): *(?:"((?:[^"\\]|\\.)*)"|(\[[^\]]*\]|[^,()"\[]+))""";
 
     private static readonly Regex Field = new(Any);
@@ -16,13 +17,13 @@ internal static class CadenceRows
     public static List<List<YamlScalar>> Read(InputFile file)
     {
         List<List<YamlScalar>> rows = [];
-        (int line, int read) = (1, 0);
+        (int line, int previousStart) = (1, 0);
         foreach (Match info in Info.Matches(file.Text).Cast<Match>())
         {
-            line += file.Text.AsSpan(read, info.Index - read).Count('\n');
-            read = info.Index;
-            var at =
-                new SourcePosition(file.Name, line, read - (read == 0 ? -1 : file.Text.LastIndexOf('\n', read - 1)));
+            line += file.Text.AsSpan(previousStart, info.Index - previousStart).Count('\n');
+            previousStart = info.Index;
+            int lastLineBreak = info.Index == 0 ? -1 : file.Text.LastIndexOf('\n', info.Index - 1);
+            SourcePosition at = new(file.Name, line, Column: info.Index - lastLineBreak);
             Match[] fields = [.. Field.Matches(info.Value).Cast<Match>()];
             if (rows.Count == 0) rows.Add([.. fields.Select(field => Cell(field.Groups[1]))]);
             rows.Add([.. fields.Select(field => Cell(field.Groups[2].Success ? field.Groups[2] : field.Groups[3]))]);

@@ -21,6 +21,7 @@ internal static class FileNames
     public static string FolderOf(string scenario, bool? isWindows = null)
     {
         string name = Shortened(scenario, text => Encoding.UTF8.GetByteCount(text) <= LongestBytes);
+        // Windows reserves device names, also before an extension: "aux.1" becomes "aux_.1".
         return isWindows ?? OperatingSystem.IsWindows()
             ? Regex.Replace(name, @"^(con|prn|aux|nul|com[0-9]|lpt[0-9])(?=\.|\z)", "$1_")
             : name;

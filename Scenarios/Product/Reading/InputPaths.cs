@@ -11,10 +11,10 @@ internal static class InputPaths
     /// <summary>Ends a cycle of symbolic links, as Linux does.</summary>
     private const int MaxLinks = 40;
 
-    /// <summary>Whether a file is an input, by its real path.</summary>
+    /// <summary>The files that the command has used, by real path: true for inputs and false for outputs. Null outside a command.</summary>
     private static readonly AsyncLocal<ConcurrentDictionary<string, bool>?> IsInput = new();
 
-    /// <summary>Runs a command, and returns its exit code.</summary>
+    /// <summary>Runs a command with an empty record of files, and returns its exit code.</summary>
     public static int During(Func<int> command)
     {
         ConcurrentDictionary<string, bool>? outer = IsInput.Value;
@@ -29,6 +29,7 @@ internal static class InputPaths
         }
     }
 
+    /// <summary>Records that the command reads a file, unless that is already an output.</summary>
     public static void Add(string path) => IsInput.Value?.TryAdd(Resolve(path, MaxLinks), true);
 
     /// <summary>Declares an output; false if the command has read that file.</summary>

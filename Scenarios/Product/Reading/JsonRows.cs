@@ -19,7 +19,10 @@ internal sealed class JsonRows(TableRows rows)
         {
             YamlEntry[] entries = [.. parentFields, .. record.Entries.Where(entry => entry.Value is YamlScalar)];
             foreach (YamlEntry inner in record.Entries.Where(entry => entry.Value is not YamlScalar))
-                Add(inner.Value, inner.Value is YamlList { Items: [YamlMapping, ..] } ? entries : []);
+            {
+                bool isListOfObjects = inner.Value is YamlList { Items: [YamlMapping, ..] };
+                Add(inner.Value, isListOfObjects ? entries : []);
+            }
         }
 
         if (node is not YamlMapping all) return;
@@ -28,14 +31,17 @@ internal sealed class JsonRows(TableRows rows)
             && objects.All(entry => ((YamlMapping)entry.Value).Entries.All(cell => cell.Value is YamlScalar));
         if (isMatrix)
         {
-            rows.Add([.. PairHeader.Select(word => new YamlScalar(all.At, word, false))]);
+            rows.Add([.. PairHeader.Select(word => new YamlScalar(all.At, word, IsQuoted: false))]);
             foreach (YamlEntry from in objects)
             {
                 foreach (YamlEntry to in ((YamlMapping)from.Value).Entries)
                     rows.Add([from.Key, to.Key, (YamlScalar)to.Value]);
             }
         }
-        else foreach (YamlEntry entry in all.Entries) Add(entry.Value, []);
+        else
+        {
+            foreach (YamlEntry entry in all.Entries) Add(entry.Value, parentFields: []);
+        }
     }
 
     private void AddTable(YamlMapping[] records, IReadOnlyList<YamlEntry> parentFields)
@@ -50,7 +56,7 @@ internal sealed class JsonRows(TableRows rows)
             {
                 if (columns.TryAdd(entry.Key.Text, header.Count)) header.Add(entry.Key);
                 rows.RejectWide(header);
-                while (row.Count < header.Count) row.Add(new YamlScalar(record.At, "", true));
+                while (row.Count < header.Count) row.Add(new YamlScalar(record.At, "", IsQuoted: true));
                 row[columns[entry.Key.Text]] = (YamlScalar)entry.Value;
             }
 
@@ -66,10 +72,14 @@ internal sealed class JsonRows(TableRows rows)
         }
     }
 
-    /// <summary>Converts a JSON-Cadence value to a plain object of its fields.</summary>
-    private static YamlMapping UnwrapCadence(YamlMapping record) =>
-        record.Find("value") is YamlMapping value && value.Find("fields") is YamlList fields
-            ? new YamlMapping(record.At, [.. fields.Items.OfType<YamlMapping>().Select(field => new YamlEntry(
-                (YamlScalar)field.Find("name")!, (field.Find("value") as YamlMapping)?.Find("value") ?? fields))])
-            : record;
+    /// <summary>Converts a JSON-Cadence struct, <c>{ value: { fields: [ { name, value: { value } } ] } }</c>, to a plain object of its fields. Other objects are unchanged.</summary>
+    private static YamlMapping UnwrapCadence(YamlMapping record)
+    {
+        if ((record.Find("value") as YamlMapping)?.Find("fields") is not YamlList fields) return record;
+        return new YamlMapping(record.At, [.. fields.Items.OfType<YamlMapping>().Select(ToEntry)]);
+
+        // A field without a value gets a list as a placeholder, as only scalars become cells.
+        YamlEntry ToEntry(YamlMapping field) =>
+            new((YamlScalar)field.Find("name")!, (field.Find("value") as YamlMapping)?.Find("value") ?? fields);
+    }
 }

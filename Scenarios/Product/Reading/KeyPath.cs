@@ -4,11 +4,18 @@ namespace FlowSim.Scenarios.Reading;
 /// </summary>
 internal static class KeyPath
 {
-    /// <summary>The values at a path. A list stands for each of its items.</summary>
-    public static IEnumerable<YamlNode> Values(YamlNode root, string path) => path.Split('.').Aggregate(
-        (IEnumerable<YamlNode>)[root], (nodes, key) => nodes.OfType<YamlMapping>()
-            .Select(mapping => mapping.Find(key)).OfType<YamlNode>().Where(value => !value.SaysNothing)
-            .SelectMany(value => value.Each));
+    /// <summary>The non-empty values at a path. At each step, a list is replaced by its items.</summary>
+    public static IEnumerable<YamlNode> Values(YamlNode root, string path)
+    {
+        IEnumerable<YamlNode> nodes = [root];
+        foreach (string key in path.Split('.'))
+        {
+            nodes = nodes.OfType<YamlMapping>().Select(mapping => mapping.Find(key)).OfType<YamlNode>()
+                .Where(value => !value.SaysNothing).SelectMany(value => value.Each);
+        }
+
+        return nodes;
+    }
 
     /// <summary>The field at a path below a section; null if there is none.</summary>
     public static Field? FieldAt(YamlShape section, string path)

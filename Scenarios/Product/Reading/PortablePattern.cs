@@ -2,16 +2,13 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>Rewrites a parser's Unicode categories as ranges, since Python's expressions have no categories.</summary>
+/// <summary>Rewrites a .NET regular expression for the JSON Schema. Python's validators know no Unicode categories such as <c>\p{L}</c>, so each character class with one becomes a list of ranges.</summary>
 /// <remarks>A category or <c>\w</c> must be inside a character class.</remarks>
 internal static class PortablePattern
 {
     private const int AsciiEnd = 0x80;
 
-    /// <summary>
-    /// Beyond Latin-1, a range spans gaps up to this length, which only the parser then judges. Exact ranges would
-    /// add half to the schema's size.
-    /// </summary>
+    /// <summary>Beyond Latin-1, a range also covers gaps of up to this many characters, which the schema then accepts and only FlowSim's parser rejects. Exact ranges would make the schema 50 % larger.</summary>
     private const int MaxGap = 48;
 
     private static readonly string Characters =
@@ -23,13 +20,23 @@ internal static class PortablePattern
     /// <summary>The pattern for texts in any script.</summary>
     public static string ForUnicode(string pattern) => Translate(pattern, Characters);
 
-    private static string Translate(string pattern, string characters) =>
-        Regex.Replace(pattern.Replace(@"\z", "$"), @"\[[^\]]*\\[pw][^\]]*\]", set => "[" + string.Concat(
-            Regex.Matches(characters, $@"{set}(?:[^\x00-\xff]{{0,{MaxGap}}}{set})*").Select(run => run.Length == 1
-                ? Escape(run.Value[0])
-                : $"{Escape(run.Value[0])}-{Escape(run.Value[^1])}")) + "]");
+    private static string Translate(string pattern, string characters)
+    {
+        const string classWithCategory = @"\[[^\]]*\\[pw][^\]]*\]";
+        return Regex.Replace(
+            pattern.Replace(@"\z", "$"), classWithCategory, match => ToRanges(match.Value, characters));
+    }
 
-    /// <summary>In .NET, <c>\-</c> cannot start a range, so a class's own signs are written as codes too.</summary>
+    /// <summary>Finds the runs of consecutive characters that a class matches, and writes each as a range.</summary>
+    private static string ToRanges(string characterClass, string characters)
+    {
+        string gap = $@"[^\x00-\xff]{{0,{MaxGap}}}";
+        IEnumerable<string> ranges = Regex.Matches(characters, $"{characterClass}(?:{gap}{characterClass})*")
+            .Select(run => run.Length == 1 ? Escape(run.Value[0]) : $"{Escape(run.Value[0])}-{Escape(run.Value[^1])}");
+        return $"[{string.Concat(ranges)}]";
+    }
+
+    /// <summary>Writes non-ASCII and special characters as <c>\uXXXX</c>. A backslash would not do, as <c>\-</c> cannot start a range in .NET.</summary>
     private static string Escape(char sign) => sign >= AsciiEnd || @"-[\]^".Contains(sign)
         ? FormattableString.Invariant($@"\u{(int)sign:x4}")
         : $"{sign}";

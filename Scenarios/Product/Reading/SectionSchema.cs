@@ -5,9 +5,8 @@ namespace FlowSim.Scenarios.Reading;
 /// <summary>Builds the JSON Schema of a <see cref="Section{T}"/>.</summary>
 internal static class SectionSchema
 {
-    /// <param name="fields">The section's keys.</param>
-    /// <param name="others">The keys that it takes beside them.</param>
-    /// <param name="isPartial">Whether it may leave out what a lower layer gives.</param>
+    /// <param name="others">Further keys, which a pattern matches; null for none.</param>
+    /// <param name="isPartial">Whether required keys may be missing, as another configuration layer can supply them.</param>
     public static JsonObject Build(IReadOnlyList<Field> fields, OtherKeys? others, bool isPartial)
     {
         JsonObject properties = [];
@@ -16,11 +15,13 @@ internal static class SectionSchema
         foreach (Field field in fields)
         {
             JsonObject schema = field.Shape.Schema(isPartial);
+            // `Also` lists forms that are valid, but that editors do not offer.
             if (EmptyValues(field, others) is { Count: > 0 } values) schema.Also(new JsonObject { ["enum"] = values });
             schema["description"] = field.Description;
             properties[field.Key] = schema;
-            if (field is { IsRequired: true, Unless: [] }) required.Add((JsonNode)field.Key);
-            if (field is { IsRequired: true, Unless: [_, ..] }) conditionallyRequired.Add((JsonNode)AnyOf(field));
+            if (!field.IsRequired) continue;
+            if (field.Unless.Count == 0) required.Add((JsonNode)field.Key);
+            else conditionallyRequired.Add((JsonNode)AnyOf(field));
         }
 
         JsonObject whole = new()
@@ -66,6 +67,7 @@ internal static class SectionSchema
         return values;
     }
 
+    /// <summary>Requires the key, or one of the keys that make it optional.</summary>
     private static JsonObject AnyOf(Field needed) => new()
     {
         ["anyOf"] = new JsonArray([.. needed.Unless.Prepend(needed.Key).Select(path => Requiring(path.Split('.')))]),

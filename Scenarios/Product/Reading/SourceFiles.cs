@@ -6,11 +6,14 @@ namespace FlowSim.Scenarios.Reading;
 /// <param name="Included">The files it references, keyed by path as written.</param>
 internal sealed record PackedFiles(string Name, byte[] Root, IReadOnlyDictionary<string, byte[]> Included);
 
-/// <summary>A scenario file and every file it references.</summary>
+/// <summary>A scenario file and every file it references, such as node lists. They come from the disk, or from bytes that were packed for a worker process or a stored plan. Files are keyed by their path as the scenario writes it.</summary>
 internal sealed class SourceFiles
 {
     private readonly Dictionary<string, byte[]> included = [];
-    private readonly Dictionary<(string Mention, string? Scenario), Func<InputFile, byte[]>> excerpts = [];
+
+    /// <summary>The functions that cut a file down to the part that is read. A null scenario means all scenarios.</summary>
+    private readonly Dictionary<(string Path, string? Scenario), Func<InputFile, byte[]>> excerpts = [];
+
     private readonly IReadOnlyDictionary<string, byte[]> packed = new Dictionary<string, byte[]>();
     private readonly string folder;
     private readonly string shownFolder;
@@ -39,8 +42,7 @@ internal sealed class SourceFiles
     public InputFile Include(YamlScalar reference) => Include(reference, file => file.Bytes);
 
     /// <summary>Loads a referenced file of which only a part is read.</summary>
-    /// <param name="reference">The reference.</param>
-    /// <param name="excerpt">Makes a file of that part alone, which reads like the whole.</param>
+    /// <param name="excerpt">Makes a smaller file with only that part, which gives the same result when read.</param>
     /// <param name="scenario">The scenario that reads the file so; null if the excerpt serves every reader.</param>
     internal InputFile Include(YamlScalar reference, Func<InputFile, byte[]> excerpt, string? scenario = null)
     {
@@ -53,8 +55,8 @@ internal sealed class SourceFiles
         return file;
     }
 
-    /// <summary>Reduces a referenced file that is too large to pack. The result takes the file's place.</summary>
-    /// <param name="reduce">Gets the file and its name in messages.</param>
+    /// <summary>Streams a referenced file that is too large to pack, and keeps only a reduced form in its place.</summary>
+    /// <param name="reduce">Makes that form from the file and its name in messages.</param>
     internal byte[] Digest(YamlScalar reference, Func<Stream, string, byte[]> reduce)
     {
         if (included.TryGetValue(reference.Text, out byte[]? known)) return known;
@@ -76,7 +78,7 @@ internal sealed class SourceFiles
         // A file that only other scenarios read gets the excerpt of the first of them.
         Func<InputFile, byte[]>? excerpt = excerpts.GetValueOrDefault((reference, null))
             ?? excerpts.GetValueOrDefault((reference, scenario))
-            ?? excerpts.FirstOrDefault(other => other.Key.Mention == reference).Value;
+            ?? excerpts.FirstOrDefault(other => other.Key.Path == reference).Value;
         return excerpt?.Invoke(InputFile.Of(reference, included[reference])) ?? included[reference];
     }
 

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Reading;
 /// </remarks>
 internal static class Spellings
 {
-    /// <summary>The annotation with a schema's other forms. The schema for editors has them as alternatives.</summary>
+    /// <summary>The schema keyword that lists a value's other forms. <c>flowsim schema</c> turns them into alternatives.</summary>
     public const string Keyword = "x-also";
 
     public const string Number = $@"[-+]?{Numeral.Pattern}\.?(?:[eE][-+]?[0-9]+)?";
@@ -27,12 +27,12 @@ internal static class Spellings
 
     public static string Percent { get; } = $@"\+?{Numeral.Pattern} *(?:%|{AnyCase("per ?cent|pct")})";
 
-    /// <summary>Everything that <see cref="TypedDuration"/> parses.</summary>
+    /// <summary>Everything that <see cref="TypedDuration"/> parses: terms such as <c>1 h and 30 min</c> (but no capital M), ISO 8601 such as <c>PT2.5S</c>, or a clock time such as <c>0:01:30</c>.</summary>
     public static string Duration { get; } =
-        $@"(?:[-+]?(?:0|(?:{Numeral.Pattern}\.? *(?!M(?![A-Za-z])){Words(TypedDuration.UnitNames, "")}"
+        $@"(?:[-+]?(?:0|(?:{Numeral.Pattern}\.? *(?!M(?![A-Za-z])){Words(TypedDuration.UnitNames, separator: "")}"
         + @"(?: +and +|[, ]*))+)|PT(?:[0-9.]+[HMS])+|[0-9]+:[0-5][0-9]:[0-5][0-9](?:\.[0-9]+)?)";
 
-    /// <summary>The start of a period and its separator. The start may leave its unit to the end.</summary>
+    /// <summary>The start of a period with its separator, as in <c>10s..</c> or <c>10 to</c>. The start may omit the unit that the end has.</summary>
     public static string Since { get; } =
         $@"(?:{Duration}|{Number}) *(?:\.{{2,}}|-|{AnyCase("to|until|till")}) *";
 
@@ -59,11 +59,13 @@ internal static class Spellings
     /// <summary>Matches one of some names in any case, with any punctuation around its words.</summary>
     public static string Words(IEnumerable<string> names) => Punctuation + Words(names, Punctuation);
 
-    private static string Words(IEnumerable<string> names, string separator) => Tree(
-        names.Select(name => Regex.Matches(name.ToLowerInvariant(), @"\p{L}+|[0-9]+").Select(word => word.Value)
-            .ToArray()), separator);
+    private static string Words(IEnumerable<string> names, string separator) =>
+        Tree(names.Select(SplitIntoWords), separator);
 
-    /// <summary>Names that begin with the same word share it, which keeps the pattern short.</summary>
+    private static string[] SplitIntoWords(string name) =>
+        [.. Regex.Matches(name.ToLowerInvariant(), @"\p{L}+|[0-9]+").Select(word => word.Value)];
+
+    /// <summary>An alternation of the names, in which those that begin with the same word share it, to keep the pattern short.</summary>
     private static string Tree(IEnumerable<string[]> names, string separator)
     {
         string[] branches = [.. names.GroupBy(words => words.FirstOrDefault(), words => words.Skip(1).ToArray())

@@ -52,9 +52,10 @@ internal static class Suggestions
     {
         if (written.Length > LongestName) return null;
         string[] words = WordsOf(written);
-        return names.Select(name => (Name: name, Shared: Similarity(words, WordsOf(name))))
-            .Where(entry => entry.Shared >= 0.5)
-            .GroupBy(entry => entry.Shared).MaxBy(same => same.Key)?.ToArray() is [var best] ? best.Name : null;
+        string[]? bestNames = names.GroupBy(name => Similarity(words, WordsOf(name)))
+            .Where(equallySimilar => equallySimilar.Key >= 0.5)
+            .MaxBy(equallySimilar => equallySimilar.Key)?.ToArray();
+        return bestNames is [var only] ? only : null;
     }
 
     /// <summary>Returns " (did you mean 'x'?)", or nothing when no word is close.</summary>
@@ -81,13 +82,14 @@ internal static class Suggestions
 
     private static int MaxTypos(int letters) => Math.Clamp((letters + 1) / 3, 1, 3);
 
-    /// <summary>The letters of a name's words that another name lacks. Only those can be misspelt.</summary>
-    private static int UnsharedLength(string written, string other) =>
-        written.Split('-').Except(other.Split('-')).Sum(word => word.Length) is > 0 and var length
-            ? length
-            : written.Length;
+    /// <summary>The total length of a name's words that another name lacks, as only those can be misspelt; its whole length if there are none.</summary>
+    private static int UnsharedLength(string written, string other)
+    {
+        int length = written.Split('-').Except(other.Split('-')).Sum(word => word.Length);
+        return length > 0 ? length : written.Length;
+    }
 
-    /// <summary>Compares without allocating, as each cell of a table may be looked up among all inputs.</summary>
+    /// <summary>Whether a word's letters and digits, in lower case, are exactly these. It does not allocate, as each cell of a table may be looked up among all inputs.</summary>
     private static bool HasLetters(string word, string letters)
     {
         int found = 0;

@@ -6,7 +6,7 @@ internal sealed class TableRows(int maxColumns)
 {
     public List<IReadOnlyList<YamlScalar>> All { get; } = [];
 
-    /// <inheritdoc cref="TableText.Gaps"/>
+    /// <summary>The empty rows, each with the index of the row that follows it.</summary>
     public List<(int Before, SourcePosition At)> Gaps { get; } = [];
 
     public void Add(List<YamlScalar> row)
@@ -18,7 +18,8 @@ internal sealed class TableRows(int maxColumns)
     /// <summary>Records an empty row, unless it follows another.</summary>
     public void AddGap(SourcePosition at)
     {
-        if (Gaps is not [.., var last] || last.Before < All.Count) Gaps.Add((All.Count, at));
+        bool followsGap = Gaps.Count > 0 && Gaps[^1].Before >= All.Count;
+        if (!followsGap) Gaps.Add((All.Count, at));
     }
 
     /// <exception cref="ScenarioException">The row has too many cells.</exception>

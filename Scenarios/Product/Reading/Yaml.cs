@@ -7,10 +7,11 @@ internal static class Yaml
 {
     private static readonly SourcePosition Nowhere = new("flowsim", 1, 1);
 
-    public static YamlScalar Word(string text) => new(Nowhere, text, false);
+    /// <summary>An unquoted scalar.</summary>
+    public static YamlScalar Word(string text) => new(Nowhere, text, IsQuoted: false);
 
     /// <summary>A quoted scalar, for user text that must stay text even if it reads as null.</summary>
-    public static YamlScalar Quoted(string text) => new(Nowhere, text, true);
+    public static YamlScalar Quoted(string text) => new(Nowhere, text, IsQuoted: true);
 
     public static YamlList List(params IEnumerable<object?> items) =>
         new(Nowhere, [.. items.Select(NodeOf).OfType<YamlNode>()]);
@@ -39,19 +40,25 @@ internal static class Yaml
     /// </summary>
     public static YamlMapping With(this YamlMapping mapping, string key, object? value)
     {
-        bool HasKey(YamlEntry entry) => entry.Key.Text == key;
+        if (NodeOf(value) is not { } node)
+            return mapping with { Entries = [.. mapping.Entries.Where(entry => !HasKey(entry))] };
+        if (mapping.Find(key) is null)
+            return mapping with { Entries = [.. mapping.Entries, new(new(node.At, key, IsQuoted: false), node)] };
         return mapping with
         {
-            Entries = NodeOf(value) is not { } node ? [.. mapping.Entries.Where(entry => !HasKey(entry))]
-                : mapping.Find(key) is null ? [.. mapping.Entries, new YamlEntry(new(node.At, key, false), node)]
-                : [.. mapping.Entries.Select(entry => HasKey(entry) ? entry with { Value = node } : entry)],
+            Entries = [.. mapping.Entries.Select(entry => HasKey(entry) ? entry with { Value = node } : entry)],
         };
+
+        bool HasKey(YamlEntry entry) => entry.Key.Text == key;
     }
 
     /// <summary>Copies a mapping with the value at a key path replaced; null removes the key.</summary>
-    public static YamlMapping Put(this YamlMapping mapping, YamlNode? value, params ReadOnlySpan<string> path) =>
-        mapping.With(path[0], path.Length == 1 ? value
-            : Put(mapping.Find(path[0]) as YamlMapping ?? new(value?.At ?? mapping.At, []), value, path[1..]));
+    public static YamlMapping Put(this YamlMapping mapping, YamlNode? value, params ReadOnlySpan<string> path)
+    {
+        if (path.Length == 1) return mapping.With(path[0], value);
+        YamlMapping section = mapping.Find(path[0]) as YamlMapping ?? new(value?.At ?? mapping.At, []);
+        return mapping.With(path[0], Put(section, value, path[1..]));
+    }
 
     private static YamlNode? NodeOf(object? value) => value switch
     {

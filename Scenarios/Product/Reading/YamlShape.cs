@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 namespace FlowSim.Scenarios.Reading;
 
 /// <summary>The schema of a YAML node: one declaration for both the parser and the JSON Schema.</summary>
+/// <remarks>A shape is a scalar, a list, a section (a mapping with fixed keys), a table (a mapping with the user's keys), or a wrapper or union of other shapes. The first members describe it for documentation and tools, and the rest validate nodes. A node may be only one of several configuration layers, such as a profile and a scenario, which are merged before reading; it is complete if no other layer adds to it.</remarks>
 internal abstract class YamlShape
 {
     /// <summary>The expected value as messages name it, with an article.</summary>
@@ -18,16 +19,16 @@ internal abstract class YamlShape
     /// <summary>The nested shapes, for traversing the whole format.</summary>
     public virtual IReadOnlyList<YamlShape> Inner => [];
 
-    /// <summary>The scalars and sections that a node may be, without lists and tables.</summary>
+    /// <summary>The scalar and section shapes that a node may have, looking through wrappers and unions. Lists and tables are left out.</summary>
     internal virtual IEnumerable<YamlShape> Forms =>
         Fields.Count > 0 || Inner.Count == 0 ? [this] : Inner.SelectMany(shape => shape.Forms);
 
-    /// <summary>The list that a node may be; null for none.</summary>
+    /// <summary>The list shape that a node may have, looking through wrappers and unions; null for none.</summary>
     internal virtual YamlShape? ListForm =>
         Fields.Count > 0 ? null : Inner.Select(shape => shape.ListForm).FirstOrDefault(list => list is not null);
 
     /// <summary>The section of that list's entries; null without a list, or if it has plain values.</summary>
-    internal YamlShape? EntryForm => ListForm?.Inner[0].Forms.FirstOrDefault(form => form.Fields.Count > 0);
+    internal YamlShape? EntryForm => ListForm?.Inner[0].Forms.FirstOrDefault(itemForm => itemForm.Fields.Count > 0);
 
     /// <summary>A section's mutually exclusive keys, each with the other keys that may accompany it.</summary>
     internal virtual IEnumerable<(Field Kind, IEnumerable<Field> Beside)> Kinds => [];
@@ -98,7 +99,7 @@ internal abstract class YamlShape
         string message = $"expected {Expected}, found {node.Found}";
         if (Advice?.Invoke(node) is { } advice) return node.At.Error($"{message}; {advice}");
         // If only some items are valid, suggesting one would mislead: the user may mean a word that covers them all.
-        if (node is YamlList { Items: [_, _, ..] items } && items.Any(Takes) && !items.All(Takes))
+        if (node is YamlList { Items: { Count: >= 2 } items } && items.Any(Takes) && !items.All(Takes))
             return node.At.Error($"{message}; allowed: {Allowed}");
         string[] corrections =
         [
@@ -117,7 +118,7 @@ internal abstract class YamlShape
         return Takes(corrected) ? corrected : guess;
     }
 
-    /// <summary>Possible corrections of a node of the wrong kind; the caller drops invalid ones.</summary>
+    /// <summary>Possible corrections of a node of the wrong kind; the caller drops invalid ones. By default: a list's first items, or <c>a=b</c> for <c>{ a: b }</c>.</summary>
     protected virtual IEnumerable<YamlNode> Guesses(YamlNode node) => node switch
     {
         YamlList list => list.Items.Take(2),
@@ -182,9 +183,8 @@ internal sealed class ScalarShape<T>(string expected, Func<string, T> parse,
         }
         catch (FormatException e)
         {
-            throw node.At.Error(e.Message + (!scalar.IsQuoted && scalar.Text.IndexOf('#') > 0
-                ? "; if # starts a comment, put a space before it"
-                : ""));
+            bool mayHaveComment = !scalar.IsQuoted && scalar.Text.IndexOf('#') > 0;
+            throw node.At.Error(e.Message + (mayHaveComment ? "; if # starts a comment, put a space before it" : ""));
         }
     }
 }

@@ -4,20 +4,29 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>JSON form of a run's latency around its change, as positional arrays.</summary>
+/// <summary>Stores how a run's latency behaved before, during and after a change, such as an upgrade, in its record. To keep records small, each object is a JSON array of its fields in order.</summary>
 internal static class ChangeJson
 {
     public static JsonArray? ToJson(LatencyAroundChange? latency) => latency is null ? null : new(
         new JsonArray([.. latency.Steps.Select(Row)]),
         new JsonArray(Row(latency.Phases.Before), Row(latency.Phases.During), Row(latency.Phases.After)),
-        new JsonArray([.. latency.Measures.Select(Row)]), latency.Seconds,
-        new JsonArray([.. latency.Curves.Select(Row)]), latency.ParametersChangedAt);
+        new JsonArray([.. latency.Measures.Select(Row)]),
+        latency.Seconds,
+        new JsonArray([.. latency.Curves.Select(Row)]),
+        latency.ParametersChangedAt);
 
-    public static LatencyAroundChange? Read(JsonElement? stored) => stored is not { } row ? null : new(
-        [.. row[0].EnumerateArray().Select(PeriodOf).OfType<RunPeriod>()],
-        new ChangePhases(PeriodOf(row[1][0]), PeriodOf(row[1][1]), PeriodOf(row[1][2])),
-        [.. row[2].EnumerateArray().Select(ValuesOf)], row[3].GetInt32(), [.. row[4].EnumerateArray().Select(CurveOf)])
-    { ParametersChangedAt = IsNull(row[5]) ? null : row[5].GetDouble() };
+    public static LatencyAroundChange? Read(JsonElement? stored)
+    {
+        if (stored is not { } row) return null;
+        JsonElement phases = row[1];
+        return new LatencyAroundChange(
+            Steps: [.. row[0].EnumerateArray().Select(PeriodOf).OfType<RunPeriod>()],
+            Phases: new ChangePhases(PeriodOf(phases[0]), PeriodOf(phases[1]), PeriodOf(phases[2])),
+            Measures: [.. row[2].EnumerateArray().Select(ValuesOf)],
+            Seconds: row[3].GetInt32(),
+            Curves: [.. row[4].EnumerateArray().Select(CurveOf)])
+        { ParametersChangedAt = IsNull(row[5]) ? null : row[5].GetDouble() };
+    }
 
     private static JsonArray? Row(RunPeriod? period) => period is null ? null : new(period.From, period.Until);
 

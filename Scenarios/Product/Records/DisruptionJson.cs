@@ -3,19 +3,24 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>JSON form of a run's disruptions, as positional arrays.</summary>
+/// <summary>Stores a run's disruptions, which are its stalls with what blocked progress, in its record. To keep records small, each is a JSON array of its fields.</summary>
 internal static class DisruptionJson
 {
-    public static JsonArray? ToJson(IReadOnlyList<Disruption>? all) => all is null
-        ? null : new([.. all.Select(disruption =>
-        new JsonArray(disruption.Stage.ToString(), disruption.During.From.Nanoseconds,
-            disruption.During.Until?.Nanoseconds, disruption.View,
-            disruption.Held.Nanoseconds, disruption.Obstacle.Cause.ToString(), disruption.Obstacle.Height,
-            disruption.Obstacle.Index,
-            disruption.Obstacle.Timeout.Nanoseconds, new JsonArray([.. disruption.Obstacle.Nodes.Select(node =>
+    public static JsonArray? ToJson(IReadOnlyList<Disruption>? disruptions) =>
+        disruptions is null ? null : new([.. disruptions.Select(ToRow)]);
+
+    private static JsonArray ToRow(Disruption disruption)
+    {
+        Blocker blocker = disruption.Obstacle;
+        return new JsonArray(
+            /* 0 */ disruption.Stage.ToString(), disruption.During.From.Nanoseconds,
+            /* 2 */ disruption.During.Until?.Nanoseconds, disruption.View, disruption.Held.Nanoseconds,
+            /* 5 */ blocker.Cause.ToString(), blocker.Height, blocker.Index, blocker.Timeout.Nanoseconds,
+            /* 9 */ new JsonArray([.. blocker.Nodes.Select(node =>
                 new JsonArray(node.Name, node.How.ToString(), node.Image))]),
-            disruption.WasDiagnosed, disruption.SeenAt.Nanoseconds, disruption.Obstacle.Faults.ToString(),
-            ToJson(disruption.OfExecution), disruption.Obstacle.IsExecuted))]);
+            /* 10 */ disruption.WasDiagnosed, disruption.SeenAt.Nanoseconds, blocker.Faults.ToString(),
+            /* 13 */ ToJson(disruption.OfExecution), blocker.IsExecuted);
+    }
 
     public static IReadOnlyList<Disruption>? Read(JsonElement? rows) =>
         rows is { } known ? [.. known.EnumerateArray().Select(One)] : null;

@@ -5,8 +5,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>JSON form of a <see cref="DivergenceLog"/> in a run record. Each row is an array whose positions are part
-/// of the record format.</summary>
+/// <summary>Stores a <see cref="DivergenceLog"/> in a run record. The log has one case for each process start, or activation, after which a node could diverge. Each row is an array whose positions are part of the record format, and whose optional fields at the end may be left out.</summary>
 internal static class DivergenceJson
 {
     private const string Cases = "cases";
@@ -20,6 +19,9 @@ internal static class DivergenceJson
     private const string Waves = "waves";
     private const string Heights = "heights";
     private const string NextStarts = "nextStarts";
+
+    /// <summary><c>performance</c> and <c>transactions</c> are flat arrays with this many numbers per time bin.</summary>
+    private const int NumbersPerBin = 5;
 
     /// <summary>
     /// The JSON array length for a <c>DivergenceCase</c> whose node neither used the wrong rules nor diverged.
@@ -53,7 +55,7 @@ internal static class DivergenceJson
         NextStarts = [.. Rows(log, NextStarts)
             .Select(pair => WithState(ReadCase([.. pair[0].EnumerateArray()]), pair[1]))],
         Performance = log.TryGetProperty(Performance, out JsonElement bins)
-            ? [.. bins.EnumerateArray().Chunk(5).Select((bin, index) => new PerformanceBin(
+            ? [.. bins.EnumerateArray().Chunk(NumbersPerBin).Select((bin, index) => new PerformanceBin(
                 bin[0].GetInt32(), bin[1].GetInt64(), bin[2].GetInt32(), bin[3].GetInt64(), Time(bin[4])!.Value)
             { Transactions = TransactionsIn(log, index) })]
             : null,
@@ -74,6 +76,7 @@ internal static class DivergenceJson
     private static DivergenceCase[] CasesOf(JsonElement log)
     {
         DivergenceCase[] cases = [.. Rows(log, Cases).Select(row => ReadCase([.. row.EnumerateArray()]))];
+        // If `states` is present, it has one row for each case.
         return Rows(log, States) is [_, ..] states ? [.. cases.Zip(states, WithState)] : cases;
     }
 
@@ -101,7 +104,8 @@ internal static class DivergenceJson
     {
         if (!log.TryGetProperty(Transactions, out JsonElement numbers)) return default;
         LatencySum SumAt(int index) => new(numbers[index].GetInt32(), numbers[index + 1].GetInt64());
-        return new TransactionBin(numbers[5 * bin].GetInt32(), SumAt(5 * bin + 1), SumAt(5 * bin + 3));
+        int first = NumbersPerBin * bin;
+        return new TransactionBin(numbers[first].GetInt32(), SumAt(first + 1), SumAt(first + 3));
     }
 
     private static JsonArray CaseRow(DivergenceCase nodeCase)
@@ -109,12 +113,12 @@ internal static class DivergenceJson
         NodeDivergence? divergence = nodeCase.Divergence;
         JsonNode?[] row =
         [
-            nodeCase.Node, (int)nodeCase.Role, (int)nodeCase.Kind, nodeCase.Image, nodeCase.BeganAt.Nanoseconds,
-            nodeCase.WasDiverged ? 1 : 0,
-            nodeCase.ObservedAt?.Nanoseconds, nodeCase.EndedAt?.Nanoseconds, nodeCase.Exposure?.From.Nanoseconds,
-            nodeCase.Exposure?.Until?.Nanoseconds, divergence?.At.Nanoseconds, divergence?.Height,
-            divergence?.DetectedAt?.Nanoseconds, (int?)divergence?.DetectedBy, divergence?.RepairedAt?.Nanoseconds,
-            .. divergence?.Trigger is { } bug
+            /* 0 */ nodeCase.Node, (int)nodeCase.Role, (int)nodeCase.Kind, nodeCase.Image, nodeCase.BeganAt.Nanoseconds,
+            /* 5 */ nodeCase.WasDiverged ? 1 : 0, nodeCase.ObservedAt?.Nanoseconds, nodeCase.EndedAt?.Nanoseconds,
+            /* 8 */ nodeCase.Exposure?.From.Nanoseconds, nodeCase.Exposure?.Until?.Nanoseconds,
+            /* 10 */ divergence?.At.Nanoseconds, divergence?.Height, divergence?.DetectedAt?.Nanoseconds,
+            /* 13 */ (int?)divergence?.DetectedBy, divergence?.RepairedAt?.Nanoseconds,
+            /* 15 */ .. divergence?.Trigger is { } bug
                 ? [(int)bug.When, bug.Blocks, bug.Memory, bug.IsByChance ? 1 : 0, bug.IsNodeSpecific ? 1 : 0]
                 : (JsonNode[])[],
         ];
@@ -128,19 +132,23 @@ internal static class DivergenceJson
         ObservedAt = Time(row[6]),
         EndedAt = Time(row[7]),
         Exposure = row.Length > PlainRowLength && Time(row[8]) is { } from ? new Outage(from, Time(row[9])) : null,
-        Divergence = row.Length > PlainRowLength && Time(row[10]) is { } at
-            ? new NodeDivergence(at, row[11].GetUInt64())
-            {
-                DetectedAt = Time(row[12]),
-                DetectedBy = (Detector)row[13].GetByte(),
-                RepairedAt = Time(row[14]),
-                Trigger = row[15..] is [var when, var blocks, var memory, var isByChance, var isOfNode, ..]
-                    ? new BugTrigger((ProcessAge)when.GetByte(), blocks.GetUInt64(), memory.GetUInt64(),
-                        ReadFlag(isByChance) is true, ReadFlag(isOfNode) is true)
-                    : null,
-            }
-            : null,
+        Divergence = row.Length > PlainRowLength ? ReadDivergence(row) : null,
     };
+
+    private static NodeDivergence? ReadDivergence(JsonElement[] row)
+    {
+        if (Time(row[10]) is not { } at) return null;
+        return new NodeDivergence(at, row[11].GetUInt64())
+        {
+            DetectedAt = Time(row[12]),
+            DetectedBy = (Detector)row[13].GetByte(),
+            RepairedAt = Time(row[14]),
+            Trigger = row[15..] is [var when, var blocks, var memory, var isByChance, var isOfNode, ..]
+                ? new BugTrigger((ProcessAge)when.GetByte(), blocks.GetUInt64(), memory.GetUInt64(),
+                    ReadFlag(isByChance) is true, ReadFlag(isOfNode) is true)
+                : null,
+        };
+    }
 
     private static JsonArray StateRow(DivergenceCase nodeCase)
     {
@@ -151,7 +159,7 @@ internal static class DivergenceJson
         ];
         return new JsonArray(nodeCase.Idle is null ? row[..NeverIdleRowLength] : row);
 
-        static int? Cell(bool? flag) => flag is { } isSet ? isSet ? 1 : 0 : null;
+        static int? Cell(bool? flag) => flag switch { true => 1, false => 0, null => null };
     }
 
     private static DivergenceCase WithState(DivergenceCase nodeCase, JsonElement row) => nodeCase with

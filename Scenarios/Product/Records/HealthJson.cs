@@ -8,6 +8,7 @@ namespace FlowSim.Scenarios.Records;
 /// report is left out. Each row is an array whose positions are part of the record format.</summary>
 internal static class HealthJson
 {
+    // The JSON member names.
     private const string Incorrect = "incorrectSeals", Unverified = "unverifiedSeals", Stalls = "stalls",
         Waits = "waits", Fallback = "fallback_s", Unsealed = "unsealedShare", Stuck = "stuck", Behind = "behind",
         Drift = "drift", Error = "scheduleError", Awaited = "awaited", Actions = "unsealedActions_ns",
@@ -127,6 +128,7 @@ internal static class HealthJson
     private static JsonArray? Rows<T>(IReadOnlyList<T> all, Func<T, JsonNode?> row) =>
         all.Count == 0 ? null : new JsonArray([.. all.Select(row)]);
 
+    /// <summary>Four fields, and three more if the stall was planned.</summary>
     private static JsonArray Row(Stall stall) => new(
     [
         stall.Stage.ToString(), stall.From!.Value.Nanoseconds, stall.Length.Nanoseconds, stall.IsOpen,
@@ -135,6 +137,7 @@ internal static class HealthJson
             : [],
     ]);
 
+    /// <summary>The share, followed by the period if it has one that has ended.</summary>
     private static JsonArray? Row(LossWindow? worst) => worst switch
     {
         null => null,
@@ -142,8 +145,12 @@ internal static class HealthJson
         { Share: var share } => new JsonArray((JsonNode)share),
     };
 
-    private static LossWindow? WindowOf(JsonElement? stored) => stored is not { } row ? null
-        : new LossWindow(row[0].GetDouble(), row.GetArrayLength() == 1 ? null : new(Time(row[1]), Time(row[2])));
+    private static LossWindow? WindowOf(JsonElement? stored)
+    {
+        if (stored is not { } row) return null;
+        bool hasPeriod = row.GetArrayLength() != 1;
+        return new LossWindow(row[0].GetDouble(), hasPeriod ? new(Time(row[1]), Time(row[2])) : null);
+    }
 
     private static Stall StallOf(JsonElement row) =>
         new(ParseEnum<StalledStage>(row[0]), Time(row[1]), Duration(row[2]), row[3].GetBoolean())

@@ -10,6 +10,7 @@ namespace FlowSim.Scenarios.Records;
 /// <remarks>Records do not contain these names, and a later build may plan the same scenario file differently. The
 /// files are written before the runs are simulated, so they also cover runs that no report lists.</remarks>
 /// <param name="results">The results folder.</param>
+/// <example>A file has the header line "FORMAT SCENARIO", and then one line "ID SEED SET" per run.</example>
 internal sealed class NameFiles(string results)
 {
     private const string Format = "flowsim-names/1";
@@ -26,6 +27,7 @@ internal sealed class NameFiles(string results)
     public void Write(string scenario, IEnumerable<PlannedRun> runs)
     {
         string path = PathOf(Build.Hash, scenario);
+        // Never overwrite a file of a newer release.
         if (StoredFormat.IsNewer(path, Format)) return;
         Dictionary<RunKey, UInt128> ids = [];
         foreach ((UInt128 id, RunKey key) in Read(path)) ids[key] = id;

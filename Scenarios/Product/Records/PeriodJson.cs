@@ -5,18 +5,22 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>JSON form of a run's periods, as positional arrays.</summary>
+/// <summary>Stores a run's <see cref="RunPeriods"/> in its record: its disturbances, such as faults, and its metrics before, during and after them. To keep records small, each object is a JSON array of its fields.</summary>
 internal static class PeriodJson
 {
+    /// <param name="hasCurves">Whether to include the time series, which shard files omit.</param>
     public static JsonArray? ToJson(RunPeriods? periods, bool hasCurves) => periods is null ? null : new(
-        new JsonArray([.. periods.Disturbances.Select(Row)]), periods.End.Nanoseconds, (int)periods.Settling,
-        new JsonArray([.. periods.Values.Select(Row)]), periods.AfterFrom?.Nanoseconds, periods.NeededEnd?.Nanoseconds,
-        hasCurves && periods.Curves is { } curves ? Convert.ToBase64String(curves) : null, periods.CatchUpSeconds,
-        new JsonArray([.. periods.LastWindow.Select(Row)]));
+        /* 0 */ new JsonArray([.. periods.Disturbances.Select(Row)]), periods.End.Nanoseconds, (int)periods.Settling,
+        /* 3 */ new JsonArray([.. periods.Values.Select(Row)]),
+        /* 4 */ periods.AfterFrom?.Nanoseconds, periods.NeededEnd?.Nanoseconds,
+        /* 6 */ hasCurves && periods.Curves is { } curves ? Convert.ToBase64String(curves) : null,
+        /* 7 */ periods.CatchUpSeconds, new JsonArray([.. periods.LastWindow.Select(Row)]));
 
     public static RunPeriods? Read(JsonElement? stored) => stored is not { } row ? null : new(
-        [.. row[0].EnumerateArray().Select(DisturbanceOf)], new SimTime(row[1].GetInt64()), (Settling)row[2].GetByte(),
-        [.. row[3].EnumerateArray().Select(ValueOf)])
+        Disturbances: [.. row[0].EnumerateArray().Select(DisturbanceOf)],
+        End: new SimTime(row[1].GetInt64()),
+        Settling: (Settling)row[2].GetByte(),
+        Values: [.. row[3].EnumerateArray().Select(ValueOf)])
     {
         AfterFrom = TimeOf(row[4]),
         NeededEnd = TimeOf(row[5]),
@@ -34,7 +38,7 @@ internal static class PeriodJson
     private static Disturbance DisturbanceOf(JsonElement row) => new((DisturbanceKind)row[0].GetByte(),
         new SimTime(row[1].GetInt64()), new SimTime(row[2].GetInt64()), row[3].GetBoolean());
 
-    /// <remarks>The runs of a study share the catalogue's copy of each name.</remarks>
+    /// <remarks>Uses the metric catalogue's copy of the name, so that thousands of runs in memory share one string.</remarks>
     private static MetricValue ValueOf(JsonElement row)
     {
         string name = row[0].GetString()!;

@@ -1,7 +1,6 @@
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>A build's plans under <c>.plans</c>, one file per version of a scenario. Shard files hold their own.
-/// </summary>
+/// <summary>The stored plans of one build, under <c>.plans</c> in a results folder: one file per version of a scenario. With them, a later build can evaluate this build's cached runs. Shard files contain their own plans.</summary>
 /// <param name="results">The results folder.</param>
 /// <param name="build">The hash of the build that simulates the runs.</param>
 internal sealed class PlanFiles(string results, string build)
@@ -17,7 +16,7 @@ internal sealed class PlanFiles(string results, string build)
 
     public string PathOf(StoredPlan plan) => Path.Combine(folder, $"{Build.ShortOf(build)}-{plan.Key}.plan");
 
-    /// <summary>Stores plans, each merged with its stored parts.</summary>
+    /// <summary>Stores plans. Each is merged into its existing file, which an earlier command may have written for other runs of the scenario. A file of a newer format is left alone.</summary>
     /// <exception cref="IOException">The disk failed or is full.</exception>
     public void Write(params IEnumerable<StoredPlan> plans)
     {
@@ -25,6 +24,7 @@ internal sealed class PlanFiles(string results, string build)
         {
             string path = PathOf(plan);
             StoredPlan? stored = ReadIfIntact(path);
+            // Add merges the plan into the stored one, and returns whether anything was new.
             bool needsWriting = stored is null ? !StoredFormat.IsNewer(path, StoredPlan.Format) : stored.Add(plan);
             if (needsWriting)
             {

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>The JSON schema of a record file; member names and order are part of the format.</summary>
+/// <summary>The JSON form of a <see cref="RunRecord"/> and its <see cref="Measurement"/>, whose members of the same names explain the values. Member names and order are part of the format, and a suffix such as <c>_ns</c> is the unit. Nested parts are encoded by classes such as <see cref="HealthJson"/>.</summary>
 internal sealed class RunJson
 {
     public required string Format { get; init; }
@@ -36,12 +36,23 @@ internal sealed class RunJson
     public JsonElement? Disruptions { get; init; }
     public JsonElement? Gossip { get; init; }
     public long? FinalizedBlocks { get; init; }
+
+    /// <summary>Hashes of the values that users' rules returned, and how often those were clamped.</summary>
     public string? RuleAnswers { get; init; }
     public IReadOnlyList<long>? Clamps { get; init; }
+
+    /// <summary>The time that cruise control spent at its limits.</summary>
     public IReadOnlyList<long>? SaturatedMs { get; init; }
+
+    /// <summary>The time to seal, split into stages.</summary>
     public IReadOnlyList<long>? Budget { get; init; }
+
+    /// <summary>How many nodes missed, refused or lost a live change.</summary>
     public IReadOnlyList<long>? Gaps { get; init; }
+
+    /// <summary>The run's packed timeline.</summary>
     public byte[]? Course { get; init; }
+
     public JsonElement? Health { get; init; }
     public JsonElement? Change { get; init; }
     public JsonElement? Periods { get; init; }
@@ -129,7 +140,7 @@ internal sealed class RunJson
     public static SimTime? Time(long? nanoseconds) => nanoseconds is { } number ? new SimTime(number) : null;
 
     public static Halt? HaltSince(long? since, long? timeout) =>
-        Time(since) is { } number ? new Halt(number, Time(timeout) - SimTime.Zero) : null;
+        Time(since) is { } start ? new Halt(start, Time(timeout) - SimTime.Zero) : null;
 
     public static EndedOutages? OutagesOf(long? finalization, long? sealing) =>
         finalization is { } number ? new EndedOutages(new SimDuration(number), new SimDuration(sealing ?? 0)) : null;
@@ -196,7 +207,7 @@ internal sealed record ViewsJson(
             ITerm_s = OptionalReals(row => row.ITermSeconds),
             DTerm_s = OptionalReals(row => row.DTermSeconds),
             Timeouts = OptionalCounts(row => row.Timeouts),
-            EndedByTc = OptionalCounts(row => row.EndedByTc is { } endedByTc ? (endedByTc ? 1 : 0) : null),
+            EndedByTc = OptionalCounts(row => row.EndedByTc switch { true => 1, false => 0, null => null }),
             PromptDuration_s = OptionalReals(row => row.PromptDurationSeconds),
             Offline = OptionalCounts(row => row.Offline),
             ClockOffset_s = views.Rows.All(row => row.ClockOffsetSeconds == 0) ? null

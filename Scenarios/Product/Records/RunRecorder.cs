@@ -38,9 +38,9 @@ internal sealed class RunRecorder(string id, RunSpec spec, ulong warmupViews)
         }
     }
 
-    /// <inheritdoc cref="InvariantViolation.IsResult"/>
+    /// <summary>Whether a violation is a legitimate result and no bug in FlowSim: more nodes were faulty than the protocol tolerates, and no unrelated exception caused it.</summary>
     public static bool IsResult(InvariantViolation violation, RunObserver observer) =>
-        violation.InnerException is null or ByzantineThresholdExceededException && !observer.ToleratesFaults;
+        (violation.InnerException is null or ByzantineThresholdExceededException) && !observer.ToleratesFaults;
 
     public static RunRecord CreateRecord(string id, RunResult result, RunObserver observer) => new(
         id, Build.Hash, result.Digest, result.Checkpoints, result.EndedAt.Nanoseconds, observer.HighestView,

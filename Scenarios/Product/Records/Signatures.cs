@@ -3,9 +3,8 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Recognizes the files that any release of FlowSim wrote, by their first and last bytes.</summary>
-/// <remarks>Nothing else is consulted, so neither a killed nor a concurrent process can leave a file unrecognized. A
-/// mere mention of FlowSim is no signature, as users cite the build in their own notes.</remarks>
+/// <summary>Recognizes the files that any release of FlowSim wrote, by their first and last bytes, so that FlowSim overwrites or deletes no file of the user's.</summary>
+/// <remarks>It keeps no list of written files, so neither a killed nor a concurrent process can leave one unrecognized. A mere mention of FlowSim is no signature, as users cite the build in their own notes.</remarks>
 internal static class Signatures
 {
     /// <summary>The bytes that are read at each end: more than the header of the widest table.</summary>
@@ -31,12 +30,14 @@ internal static class Signatures
     {
         [".csv"] =
         [
-            // A column that a user has added follows ours. Up to 0.12.0, newer columns of our own did too.
+            // Result tables have a column 'program', which may be followed only by FlowSim's own columns; a user's would come last. Up to 0.12.0, any newer column of ours could follow.
             @"\A(scenario|set),.*,file,program(,time-compression)?(,not-stored)?\n((?s:.*),flowsim |.*\z)",
             @"\A(scenario|set),.*,file,program,.*\n((?s:.*),flowsim (build |0\.([1-9]|1[0-2])\.)|\z)",
             // A copy that was cut off within its header.
             @"\Ascenario,(set,seed,digest|condition,set,seed,state),[^\r\n]*\z",
+            // The description of the columns.
             @"\Atable,column,unit,meaning\nruns,",
+            // Exported block headers, whose simulated time begins in 2026.
             @"\Aheight,timestamp,view,proposer\n(1,(2026-01-01T00|2025-12-31T23):|\z)",
             // The first release's tables do not name their program.
             @"\Ascenario,(set,seed,(digest,mean-view-time|stride,view|class,node)|x,y,outcome,met"
@@ -44,12 +45,14 @@ internal static class Signatures
         ],
         [".json"] =
         [
+            // In order: result.json, any file that names a FlowSim format, the schema, and exported block headers.
             @"\A\{\s*""version"": \d+,\s*""status"": ""[\w-]+"",\s*""exitCode""", @"\A\{\s*""format"": ""flowsim-",
             @"\A\{\n.*\n\s*""title"": ""FlowSim scenarios""",
             @"\A\[\n(\{""header"":\{""height"":""1"",""timestamp"":""(2026-01-01T00|2025-12-31T23):|\]\n\z)",
         ],
         [".md"] =
         [
+            // Reports and summaries, by their footer or their first lines; then runbooks and the generated reference.
             Footer + @"\z", @"\A\S+: .*\n\n((.+\n\n)*## Answer\n|Error: |[\d,]+ nodes, \d)",
             @"\A.* \(\d+ seeds?\b.*\)\n\n\| (set|metric) ", @"\A### .+(\.ya?ml: |: .*\.baseline\b)",
             @"\n- ((Written by|Simulated with) flowsim \d|If the simulation was interrupted, repeat the command)",
@@ -57,6 +60,7 @@ internal static class Signatures
             // The first release's reports have no footer.
             @"\A\S+: (scoreboard|divergence by class of start|.*\n\n\|.*\| probability \[95 %\] )",
         ],
+        // The content security policy of FlowSim's pages.
         [".html"] = [@"\A<!doctype html>\n(.*\n){4}<meta .*""default-src 'none'; \w+-src 'sha256-.*form-action 'none'"],
         [".yaml"] =
         [
@@ -68,6 +72,7 @@ internal static class Signatures
         [".sh"] = [@"\A#!/bin/sh\n# (Tells the state of one|Compares a|Watches a) flow-go "],
         [".zip"] = [@"bundle\.txtPK\x05\x06"],
         [".openmetrics"] = [@"\A(# .*\n)+\w+\{job=""flowsim"",", @"\A# EOF\n\z"],
+        // A Perfetto trace whose first track is named after a node and its role.
         [".pftrace"] =
             [@"(?s)\A\n.{1,2}\xe2\x03.{1,2}\x08.{1,2}\x12.+?, (consensus|collection|execution|verification|access)"],
         // Plots and Parquet tables bear only the marks of their libraries, and a plot's width of 1,600 pixels.
@@ -90,7 +95,7 @@ internal static class Signatures
         }
     }
 
-    /// <summary>Whether a path is one of <see cref="StoredPath"/>.</summary>
+    /// <summary>Whether a path is that of a file which FlowSim names by a hash or a date.</summary>
     public static bool IsStored(string path) =>
         Regex.IsMatch(path.Replace('\\', '/'), StoredPath, RegexOptions.IgnorePatternWhitespace);
 

@@ -16,6 +16,7 @@ namespace FlowSim.Scenarios.Records;
 /// <see cref="Scenario.StoredWindows"/>: that of this variant alone, and that which it shares with its conditions and
 /// challenges.</param>
 /// <param name="Activation">A study's planned activation, in nanoseconds.</param>
+/// <param name="Strata">The stratified seeds of a study of a rare cause; null for other scenarios.</param>
 internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window, StoredDesign.Period[] Derived,
     long? Activation, StoredDesign.Clock? Compression, string[] Assumptions, StoredDesign.Sample? Strata)
 {
@@ -73,15 +74,15 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
     /// <summary>A divergence window, in simulated nanoseconds.</summary>
     internal sealed record Period(long From, long Until, ulong? LastHeight)
     {
-        /// <inheritdoc cref="DivergenceWindow.Overtime"/>
+        /// <summary>The longer window that also waits for offline nodes to return; null for none.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public Period? Overtime { get; init; }
 
-        /// <inheritdoc cref="DivergenceWindow.BugMemory"/>
+        /// <summary>The blocks that were added to the window, so that a bug is observed after the last process start.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public ulong BugMemory { get; init; }
 
-        /// <inheritdoc cref="DivergenceWindow.Pause"/>
+        /// <summary>The time that was added to the window for a spork's preparation.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public long Pause { get; init; }
 
@@ -102,6 +103,7 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
         };
     }
 
+    /// <summary>The stored form of <see cref="TimeCompression"/>.</summary>
     internal sealed record Clock(int Factor, bool ShortensDowntimes, bool ExceedsRule);
 
     /// <summary>A stratum and its seeds. Its weight is stored as the number of screened operator schedules that fall
@@ -114,15 +116,20 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
     internal sealed record Sample(CaseKind Event, Role Role, double Probability, string? Strategy,
         StrategyWithoutGain[] WithoutGain, ulong[] Ordinary, Part[] Parts)
     {
-        public static Sample Of(SeedStrata strata) => new(strata.Cause.Event, strata.Cause.Role, strata.Probability,
-            strata.Screening?.Strategy, [.. strata.Screening?.WithoutGain ?? []], [.. strata.Ordinary.Order()],
-            [
-                .. strata.All.Where(entry => entry.Stratum is not null).Select(entry => new Part(
-                    entry.Stratum!.Value, entry.LostNodes, strata.Screening?.Find(entry.LostNodes!).Schedules ?? 0,
-                    [.. strata.BySeed.Keys.Order().Where(seed =>
-                        strata.Find(seed) == entry.Stratum
-                            && strata.LostNodes.GetValueOrDefault(seed) == entry.LostNodes)])),
-            ]);
+        public static Sample Of(SeedStrata strata)
+        {
+            IEnumerable<Part> parts =
+                from entry in strata.All
+                where entry.Stratum is not null
+                let schedules = strata.Screening?.Find(entry.LostNodes!).Schedules ?? 0
+                let seeds = SeedsIn(entry.Stratum, entry.LostNodes)
+                select new Part(entry.Stratum!.Value, entry.LostNodes, schedules, seeds);
+            return new(strata.Cause.Event, strata.Cause.Role, strata.Probability, strata.Screening?.Strategy,
+                [.. strata.Screening?.WithoutGain ?? []], [.. strata.Ordinary.Order()], [.. parts]);
+
+            ulong[] SeedsIn(Stratum? stratum, NodeRange? lostNodes) => [.. strata.BySeed.Keys.Order()
+                .Where(seed => strata.Find(seed) == stratum && strata.LostNodes.GetValueOrDefault(seed) == lostNodes)];
+        }
 
         /// <summary>Whether both have the same seeds with the same weights.</summary>
         public bool IsLike(Sample other) => Probability.Equals(other.Probability) && Parts.Length == other.Parts.Length
@@ -132,10 +139,13 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
         public SeedStrata Read(Scenario scenario)
         {
             (ulong Seed, Part Part)[] seeds = [.. Parts.SelectMany(part => part.Seeds, (part, seed) => (seed, part))];
-            SeedStrata strata = new(new WrittenRareCause(scenario.NodesAt, Event, Role, null), Probability,
-                seeds.ToDictionary(entry => entry.Seed, seed => seed.Part.Stratum));
+            WrittenRareCause cause = new(scenario.NodesAt, Event, Role, SeedsWithout: null);
+            SeedStrata strata =
+                new(cause, Probability, seeds.ToDictionary(entry => entry.Seed, seed => seed.Part.Stratum));
             int all = Parts.Sum(part => part.Schedules);
-            return !strata.Cause.IsOrderings ? strata : strata with
+            // Only strata by the predicted number of diverged or stuck nodes have a screening.
+            if (!cause.IsOrderings) return strata;
+            return strata with
             {
                 Screening = new OrderingScreening(Strategy, all,
                     [.. Parts.Select(part => ScreenedStratum.Of(part.LostNodes!, part.Schedules, all))], WithoutGain),

@@ -11,8 +11,7 @@ internal static partial class StoredFormat
 
     private const int HeadBytes = 256;
 
-    /// <summary>Whether a file begins with a later version of one of the formats, each as <c>NAME/VERSION</c>.
-    /// </summary>
+    /// <summary>Whether a file's first bytes name a later version of one of the formats, such as <c>flowsim-run/6</c> for <c>flowsim-run/5</c>.</summary>
     public static bool IsNewer(string path, params string[] formats)
     {
         // A pipe has length 0, and reading it would block.
@@ -29,10 +28,13 @@ internal static partial class StoredFormat
         }
     }
 
-    public static bool IsNewer(byte[] bytes, params string[] formats) =>
-        Parts(Encoding.ASCII.GetString(bytes, 0, int.Min(bytes.Length, HeadBytes))) is var (name, version)
-        && formats.Any(format => Parts(format) is var (known, latest)
-            && known == name && version > latest);
+    public static bool IsNewer(byte[] bytes, params string[] formats)
+    {
+        string head = Encoding.ASCII.GetString(bytes, 0, int.Min(bytes.Length, HeadBytes));
+        if (Parts(head) is not { } found) return false;
+        return formats.Any(format =>
+            Parts(format) is { } known && known.Name == found.Name && found.Version > known.Version);
+    }
 
     private static (string Name, int Version)? Parts(string text) => Name().Match(text) is { Success: true } format
         ? (format.Groups["name"].Value, int.Parse(format.Groups["version"].Value, CultureInfo.InvariantCulture))

@@ -9,10 +9,10 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Records;
 
 /// <summary>The plan of one version of a scenario, stored so that later builds need not derive it.</summary>
-/// <param name="Key">A hash of the scenario's inputs and the planner. Plans with one key are parts of one plan.</param>
+/// <param name="Key">A hash of the scenario's inputs and the planner. Commands may store different runs under one key, which are merged.</param>
 /// <param name="Name">The scenario's name in its file.</param>
 /// <param name="Files">The scenario file, what was read of the files that it references, and its profile.</param>
-/// <param name="Designs">The base case and each variant, by name.</param>
+/// <param name="Designs">The planner's decisions for the base case and each variant, by name.</param>
 /// <param name="Runs">Each run's <see cref="RunId.Short"/>, seed, variant and set, separated by spaces.</param>
 /// <param name="IsSearch">Whether the sets are the proposals of a <c>tune</c> search.</param>
 /// <param name="Release">The release that planned the files, and whose defaults they therefore have.</param>
@@ -56,6 +56,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         }
         catch (JsonException)
         {
+            // Reported below, like a wrong checksum.
         }
 
         throw new InvalidDataException("the plan is damaged");
@@ -76,6 +77,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         Runs.UnionWith(part.Runs);
         foreach ((string variant, StoredDesign design) in part.Designs)
         {
+            // Keep the design with more seeds.
             if (Designs.TryGetValue(variant, out StoredDesign? known)
                 && (known.Seeds?.Length ?? 0) >= (design.Seeds?.Length ?? 0)) continue;
             (Designs[variant], isNew) = (design, true);
@@ -95,11 +97,13 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         }
     }
 
-    /// <summary>Whether a file that has the scenario has it as it was planned, apart from what is not read.</summary>
-    public bool Matches(ScenarioFile file) => TextOf(file.Files.Root, Name)
-            == TextOf(SourceFiles.Unpack(Files).Root, Name)
-        && file.Files.Pack().Included.All(pair => !Files.Included.TryGetValue(pair.Key, out byte[]? stored)
+    /// <summary>Whether the scenario in a file is still the one that was planned: its text is equal, and so are the parts of referenced files that it reads.</summary>
+    public bool Matches(ScenarioFile file)
+    {
+        if (TextOf(file.Files.Root, Name) != TextOf(SourceFiles.Unpack(Files).Root, Name)) return false;
+        return file.Files.Pack().Included.All(pair => !Files.Included.TryGetValue(pair.Key, out byte[]? stored)
             || stored.SequenceEqual(pair.Value) || stored.SequenceEqual(file.Files.Excerpt(pair.Key, Name)));
+    }
 
     /// <summary>The scenario with its conditions and challenges, as it was planned.</summary>
     public ScenarioFile Load()
@@ -120,7 +124,8 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         SortedDictionary<string, byte[]> included = new(StringComparer.Ordinal);
         foreach (string mention in file.Files.Pack().Included.Keys)
             included.Add(mention, file.Files.Excerpt(mention, name));
-        if (VariantsOf(file, name)[0].Profile is var profile && Profile.BuiltIn.Contains(profile))
+        string profile = VariantsOf(file, name)[0].Profile;
+        if (Profile.BuiltIn.Contains(profile))
             included.TryAdd(profile, InputFile.BuiltIn("Profiles", $"{profile}.yaml").Bytes);
         return new PackedFiles(Path.GetFileName(file.Name), file.Files.Root.Bytes, included);
     }

@@ -3,10 +3,13 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>JSON form of process starts and upgrade timelines, as positional arrays.</summary>
+/// <summary>Stores a run's process starts and its upgrade timeline in its record. To keep records small, each object is a JSON array of its fields, and lists of small objects are flattened.</summary>
 internal static class UpgradeJson
 {
     private const string Changes = "changes";
+
+    /// <summary>The length of a start's row if it has no exposure or divergence columns.</summary>
+    private const int PlainRowLength = 11;
 
     public static JsonArray? ToJson(IReadOnlyList<ProcessStart> starts) =>
         starts.Count == 0 ? null : new JsonArray([.. starts.Select(Row)]);
@@ -19,17 +22,20 @@ internal static class UpgradeJson
     {
         JsonNode?[] row =
         [
-            start.Node, start.Image, (int)start.Class, (int)start.Role, Real(start.StartedAtSeconds), start.Head,
-            start.IsRejoin ? 1 : 0, start.IsNew ? 1 : 0, Real(start.EndedAtSeconds), (int?)start.EndedBy,
-            Real(start.WorksSinceSeconds),
+            /* 0 */ start.Node, start.Image, (int)start.Class, (int)start.Role, Real(start.StartedAtSeconds),
+            /* 5 */ start.Head, start.IsRejoin ? 1 : 0, start.IsNew ? 1 : 0, Real(start.EndedAtSeconds),
+            /* 9 */ (int?)start.EndedBy, Real(start.WorksSinceSeconds),
         ];
-        return start is { IsExposed: false, IsManifest: false, Wrong.Count: 0 } ? new JsonArray(row) : new JsonArray(
+        // A start is manifest if its process diverged.
+        if (start is { IsExposed: false, IsManifest: false, Wrong.Count: 0 }) return new JsonArray(row);
+        return new JsonArray(
         [
-            .. row, start.ExposedBlocks, start.ExposedChunks, Real(start.ManifestChance), start.ManifestHeight,
-            Real(start.ManifestAtSeconds), start.Heirs, Real(start.RepairedAtSeconds),
-            new JsonArray([.. start.Wrong.SelectMany(wrong => (JsonNode?[])
+            .. row,
+            /* 11 */ start.ExposedBlocks, start.ExposedChunks, Real(start.ManifestChance), start.ManifestHeight,
+            /* 15 */ Real(start.ManifestAtSeconds), start.Heirs, Real(start.RepairedAtSeconds),
+            /* 18 */ new JsonArray([.. start.Wrong.SelectMany(wrong => (JsonNode?[])
                 [wrong.First, wrong.Last, Real(wrong.FromSeconds), Real(wrong.UntilSeconds)])]),
-            new JsonArray([.. start.Detections.SelectMany(detection => (JsonNode?[])
+            /* 19 */ new JsonArray([.. start.Detections.SelectMany(detection => (JsonNode?[])
                 [detection.Node, (int)detection.By, Real(detection.AtSeconds)])]),
         ]);
     }
@@ -44,7 +50,8 @@ internal static class UpgradeJson
             EndedBy = (StopCause?)OptionalInteger(row[9]),
             WorksSinceSeconds = Real(row[10]),
         };
-        return row.Length == 11 ? start : start with
+        if (row.Length == PlainRowLength) return start;
+        return start with
         {
             ExposedBlocks = (long)Real(row[11]),
             ExposedChunks = (long)Real(row[12]),
@@ -60,21 +67,32 @@ internal static class UpgradeJson
         };
     }
 
-    public static JsonObject? ToJson(UpgradeTimeline? timeline) => timeline is null ? null : new JsonObject(
-        timeline.Layers.Select(layer => KeyValuePair.Create(layer.Name,
-            (JsonNode?)new JsonArray(Times(layer.Standstills), Times(layer.Outages)))).Prepend(
-        KeyValuePair.Create(Changes, (JsonNode?)new JsonArray([.. timeline.Changes.Select(change => new JsonArray(
-            change.Image, change.Height, change.AnnouncedAt?.Nanoseconds, change.SealedAt?.Nanoseconds,
-            change.PassedAt?.Nanoseconds))]))));
+    /// <summary>An object with the rule changes, and one member for each stage with its stalls and outages.</summary>
+    public static JsonObject? ToJson(UpgradeTimeline? timeline)
+    {
+        if (timeline is null) return null;
+        JsonObject json = new() { [Changes] = new JsonArray([.. timeline.Changes.Select(ChangeRow)]) };
+        foreach (StageTimeline layer in timeline.Layers)
+            json.Add(layer.Name, new JsonArray(Times(layer.Standstills), Times(layer.Outages)));
+        return json;
+    }
 
-    /// <summary>Decodes an upgrade timeline.</summary>
-    /// <param name="course">Rule changes, and stalls and outages per layer.</param>
     /// <param name="end">When the run ended.</param>
-    public static UpgradeTimeline? Course(JsonElement? course, SimTime end) => course is not { } json ? null : new(end,
-        [.. json.GetProperty(Changes).EnumerateArray().Select(change => new RuleChange(change[0].GetString()!,
-            (ulong?)OptionalInteger(change[1]), Time(change[2]), Time(change[3]), Time(change[4])))],
-        [.. json.EnumerateObject().Where(part => !part.NameEquals(Changes)).Select(layer =>
-            new StageTimeline(layer.Name, Outages(layer.Value[0]), Outages(layer.Value[1])))]);
+    public static UpgradeTimeline? Course(JsonElement? course, SimTime end)
+    {
+        if (course is not { } json) return null;
+        return new UpgradeTimeline(end, [.. json.GetProperty(Changes).EnumerateArray().Select(ReadChange)],
+            [.. json.EnumerateObject().Where(member => !member.NameEquals(Changes)).Select(ReadStage)]);
+    }
+
+    private static JsonArray ChangeRow(RuleChange change) => new(change.Image, change.Height,
+        change.AnnouncedAt?.Nanoseconds, change.SealedAt?.Nanoseconds, change.PassedAt?.Nanoseconds);
+
+    private static RuleChange ReadChange(JsonElement row) =>
+        new(row[0].GetString()!, (ulong?)OptionalInteger(row[1]), Time(row[2]), Time(row[3]), Time(row[4]));
+
+    private static StageTimeline ReadStage(JsonProperty stage) =>
+        new(stage.Name, Outages(stage.Value[0]), Outages(stage.Value[1]));
 
     private static JsonArray Times(IReadOnlyList<Outage> outages) => new([.. outages.SelectMany(outage =>
         (JsonNode?[])[outage.From.Nanoseconds, outage.Until?.Nanoseconds])]);

@@ -10,7 +10,7 @@ internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress
     /// <summary>CPU time of the worker processes.</summary>
     public TimeSpan WorkerCpu { get; private set; }
 
-    /// <inheritdoc cref="ParallelRunner.AfterEachRun"/>
+    /// <summary>Called on a worker's thread after each run, while the other workers keep simulating.</summary>
     public Action? AfterEachRun { get; init; }
 
     public RunRecord? Find(PlannedRun run) => store.Find(run);

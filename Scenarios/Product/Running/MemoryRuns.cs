@@ -15,7 +15,10 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
     /// <summary>The memory limit for stored runs, which each <c>Simulate</c> call applies first.</summary>
     private const long MaxBytes = 256 * 1024 * 1024;
 
+    /// <summary>The finished runs, by run id.</summary>
     private readonly ConcurrentDictionary<string, Entry> entries = new();
+
+    /// <summary>A logical clock that orders the uses of entries, for eviction.</summary>
     private long useCount;
     private int simulated;
 
@@ -49,12 +52,13 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
         Evict();
         // Simulate a run only once if several parameter sets share it.
         IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id)];
+        // Each array element is one thread's slot, which needs no state. A task returns whether its slot stays usable.
         WorkerPool.Share(new int[threads], distinct.Length, (_, i, stop) =>
         {
             PlannedRun first = distinct[i].First();
             bool isCached = entries.ContainsKey(first.Id) || store?.Find(first) is not null;
             Failure? failure = isCached ? FailureOf(first) : Simulate(first, stop);
-            foreach (PlannedRun run in distinct[i]) finished(new FinishedRun(run, 0, failure, isCached));
+            foreach (PlannedRun run in distinct[i]) finished(new FinishedRun(run, Deliveries: 0, failure, isCached));
             return true;
         }, cancel);
     }
@@ -72,7 +76,9 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
 
     private Failure? Simulate(PlannedRun run, CancellationToken cancel)
     {
+        // Do what a worker process would: the reply has the serialized record or the failure.
         var reply = Reply.Of(new RunWork([run], run.ChecksInvariants), RunWork.Piece(run), cancel);
+        // A failure in a user's rule is an input error, which ends the command.
         reply.Failure?.ThrowIfOfRule(run.Name);
         Interlocked.Increment(ref simulated);
         // Do not cache a transient failure, such as running out of memory: a retry may succeed.
@@ -87,6 +93,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
         return entry;
     }
 
+    /// <summary>A serialized record, or a failure.</summary>
     private sealed record Entry(byte[] Bytes, Failure? Failure)
     {
         public long LastUse { get; set; }

@@ -18,7 +18,7 @@ internal sealed record FinishedRun(PlannedRun Run, long Deliveries, Failure? Fai
 {
     /// <summary>A run whose violation an earlier command stored.</summary>
     internal static FinishedRun Of(PlannedRun run, Violation stored) => new(run, 0,
-        new Failure(stored.Line, stored.Digest, "", IsResult: !stored.IsInternalError), IsReused: true);
+        new Failure(stored.Line, stored.Digest, Details: "", IsResult: !stored.IsInternalError), IsReused: true);
 
     /// <summary>A failed run for each of the given runs that has a stored violation instead of a record.</summary>
     internal static IEnumerable<FinishedRun> Violations(IEnumerable<PlannedRun> runs, RecordStore store) =>
@@ -71,8 +71,9 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
         PlannedRun[] toSimulate =
             [.. distinct.Where(run => isFresh || isRepeated || !store.Has(run.Key)).Select(run => run.First())];
         object gate = new();
-        using WorkerPool pool = new(RunWork.Order(file, checksInvariants) with { IsLong = IsLong(toSimulate, workers) },
-            new RunWork(runs, checksInvariants, onProgress), Math.Clamp(toSimulate.Length, 1, workers));
+        WorkOrder order = RunWork.Order(file, checksInvariants) with { IsLong = IsLong(toSimulate, workers) };
+        RunWork localWork = new(runs, checksInvariants, onProgress);
+        using WorkerPool pool = new(order, localWork, Math.Clamp(toSimulate.Length, 1, workers));
         pool.Share(distinct.Length, (slot, i, stop) =>
         {
             FinishedRun done = Finish(distinct[i].First(), slot, stop);
@@ -84,6 +85,7 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
             }
 
             AfterEachRun?.Invoke();
+            // A lost worker's slot takes no more runs.
             return done.Failure is not { IsLost: true };
         }, cancel);
         WorkerCpu = pool.WorkerCpu;
@@ -124,6 +126,7 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
         PlannedRun run, QueueKind queue, WorkSlot slot, CancellationToken cancel)
     {
         Reply reply = slot.Do(RunWork.Piece(run, queue), run.Name, cancel);
+        // A failure in a user's rule is an input error, which ends the command.
         reply.Failure?.ThrowIfOfRule(run.Name);
         return (reply.Result is { } text ? Encoding.ASCII.GetBytes(text + "\n") : null, reply.Failure);
     }
@@ -159,7 +162,8 @@ internal static class QueueDifference
             string[] differing = [.. fresh.Measurement.Values.Except(repeated.Measurement.Values)
                 .Concat(repeated.Measurement.Values.Except(fresh.Measurement.Values)).Select(value => value.Name)];
             return differing.Length == 0 ? null : new Failure(
-                $"the engines differ: {run.Name}: {differing[0]} is not the same, although the digests are", null, "");
+                $"the engines differ: {run.Name}: {differing[0]} is not the same, although the digests are",
+                Digest: null, Details: "");
         }
 
         int same = fresh.Checkpoints.Zip(repeated.Checkpoints).TakeWhile(pair => pair.First == pair.Second).Count();
@@ -167,7 +171,7 @@ internal static class QueueDifference
             ? FormattableString.Invariant($"first at the checkpoint of view {fresh.Checkpoints[same].View.Value}")
             : "after the last checkpoint";
         return new Failure($"the engines differ: {run.Name}: {where}; the digest is {fresh.Digest} on the wheel and "
-            + $"{repeated.Digest} on the other engine", null, "");
+            + $"{repeated.Digest} on the other engine", Digest: null, Details: "");
     }
 }
 
@@ -205,7 +209,7 @@ internal sealed partial class RunWork(
         return new RunWork([], source.IsWatched) { File = file };
     }
 
-    /// <summary>Encodes a run and its event queue as a work item.</summary>
+    /// <summary>Encodes a run and its event queue as a task: "ID ENGINE SEED SCENARIO SET".</summary>
     public static string Piece(PlannedRun run, QueueKind engine = QueueKind.Wheel) =>
         FormattableString.Invariant($"{run.Id} {engine} {run.Spec.Seed} ")
         + $"{Uri.EscapeDataString(run.Scenario.Name)} {Uri.EscapeDataString(run.Set.Name)}";
@@ -217,8 +221,9 @@ internal sealed partial class RunWork(
             ? PlanRun(File, id, new RunKey(Uri.UnescapeDataString(scenario), Uri.UnescapeDataString(set),
                 ulong.Parse(seed, CultureInfo.InvariantCulture)))
             : byId[words[0]];
-        RunRecord record = RecorderOf(run).Simulate(run.Key, checksInvariants, onProgress is null ? []
-            : [new RunShare(run, onProgress)], TestHooks.On(Enum.Parse<QueueKind>(words[1])), cancel);
+        IProbe[] probes = onProgress is null ? [] : [new RunShare(run, onProgress)];
+        QueueKind engine = Enum.Parse<QueueKind>(words[1]);
+        RunRecord record = RecorderOf(run).Simulate(run.Key, checksInvariants, probes, TestHooks.On(engine), cancel);
         return Encoding.ASCII.GetString(RecordText.Write(record)).TrimEnd();
     }
 
@@ -238,13 +243,15 @@ internal sealed partial class RunWork(
         Scenario scenario = file.Scenarios.First(candidate => candidate.Name == key.Scenario);
         ParameterSet set = scenario.Sets.First(parameterSet => parameterSet.Name == key.Set);
         PlannedRun run = Plan.BySeed(scenario, set, checksInvariants)(key.Seed);
-        // A control has the key of its run.
+        // A control, which is the run without its faults, has the same key but another id.
         if (run.Id != id) run = Controls.Derive(run);
         return run.Id == id
             ? run
             : throw new InvalidOperationException($"a worker planned {run.Name} differently");
     }
 
+    /// <summary>The content of a work order.</summary>
+    /// <param name="IsWatched">Whether invariants are checked.</param>
     private sealed record Source(PackedFiles Files, IReadOnlyList<string> Others, bool IsWatched);
 
     [JsonSerializable(typeof(Source))]

@@ -41,7 +41,7 @@ internal sealed record SavedSearch(
 
     private static string FileOf(Scenario scenario) => $"{scenario.Name}-search.txt";
 
-    /// <summary>Reserves the files of a search, and the reports on its proposals.</summary>
+    /// <summary>Checks, before searching, that FlowSim may write the search's files and the reports on its proposals.</summary>
     public static void Reserve(ResultsFolder folder, string scenarioFile, Scenario scenario)
     {
         string[] reports = [.. ResultsFolder.FilesIn([scenario], ReportFiles.NamesOf(ReportingCommands.Run))];
@@ -67,6 +67,7 @@ internal sealed record SavedSearch(
             UsedRunIds.Value = null;
         }
 
+        // Higher exit codes mean that the search did not finish.
         if (code > ExitCode.ExpectationMissed) return code;
         ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         string page = $"{folder.FolderOf(options.File)}.html";
@@ -92,7 +93,7 @@ internal sealed record SavedSearch(
         string path = System.IO.Path.Combine(folder, FileOf(scenario));
         if (!File.Exists(path) || File.ReadAllLines(path) is not [var head, var key, .. var ids]
             || head != FormatHeader(file, scenario)
-            || !ids.All(id => id.Length == 64 && id.All(char.IsAsciiHexDigitLower))) return null;
+            || !ids.All(StoredFile.IsHash)) return null;
         try
         {
             return new SavedSearch(scenario.Name, path, key, ids,
@@ -109,12 +110,13 @@ internal sealed record SavedSearch(
     public static string Missing(string results, ScenarioFile file, Scenario scenario) =>
         $"{scenario.Name}: no 'tune' search is cached for this scenario and build, so only the sets in the file are "
         + $"included. To search: {CommandHint.Executable} run {Quote.Argument(file.Name)}"
-        + CommandHint.Options(new Selection(scenario.Name, null, null) { Seeds = file.SeedCount }, results);
+        + CommandHint.Options(new Selection(scenario.Name, Set: null, Seed: null) { Seeds = file.SeedCount }, results);
 
     /// <summary>Loads the cached runs of the proposed and original parameter sets.</summary>
     public ScenarioRuns In(RecordStore store) =>
+        // The proposals file has one scenario, followed by its variants.
         ScenarioRuns.LoadWithVariants(Proposals.Scenarios[0], Proposals.Scenarios.Skip(1), Runs, store.Find,
-            [.. FinishedRun.Violations(Runs, store)], null);
+            [.. FinishedRun.Violations(Runs, store)], requested: null);
 
     /// <summary>The file's first line: format and input hash. The hash ignores comments and other scenarios.</summary>
     private static string FormatHeader(ScenarioFile file, Scenario scenario)

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Running;
 /// <remarks>Evaluation uses every cached run in a scenario's plan. A scenario therefore also waits for shared runs that
 /// only another scenario requested; otherwise its result would depend on worker timing.</remarks>
 /// <param name="plan">All runs of the file.</param>
-/// <param name="due">The runs that will finish.</param>
+/// <param name="due">The runs that the batch will simulate or find in the cache.</param>
 internal sealed class ScenarioQueue(
     IEnumerable<Scenario> scenarios, IReadOnlyList<PlannedRun> plan, IEnumerable<PlannedRun> due)
 {
@@ -22,6 +22,8 @@ internal sealed class ScenarioQueue(
 
     /// <summary>The run ids that the first waiting scenario may still need.</summary>
     private Queue<string>? awaited;
+
+    /// <summary>Whether some thread is evaluating a scenario; only one may at a time.</summary>
     private bool isServing;
 
     public void MarkFinished(PlannedRun run)
@@ -45,6 +47,7 @@ internal sealed class ScenarioQueue(
     /// <summary>The scenarios not yet evaluated. Read only after the workers have ended.</summary>
     public IEnumerable<Scenario> Remaining => waiting;
 
+    /// <summary>The first waiting scenario, if its runs have finished. Null once all runs have, as the rest is then left to <see cref="Remaining"/>.</summary>
     private Scenario? Take(bool isCallerServing)
     {
         lock (gate)

@@ -9,7 +9,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The run whose story <c>explain</c> tells.</summary>
+/// <summary>The run that the <c>explain</c> command describes: the one with the worst symptoms among those selected.</summary>
 /// <param name="Choice">Says how it was chosen, as in " (the worst of 10 runs)". It is printed after the run's name.
 /// </param>
 internal sealed record WorstRun(PlannedRun Run, string Choice = "")
@@ -34,18 +34,20 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
             int cached = runs.Count(IsCached);
             string choice = Invariant($" (the worst of {cached} ")
                 + (cached == runs.Count ? "runs)" : Invariant($"cached, out of {runs.Count} runs)"));
-            return runs.FirstOrDefault(run => store.HasViolation(run.Id)) is { } violating ? new(violating, choice)
-                : Among(runs.Where(IsCached), store.Find) with { Choice = choice };
+            if (runs.FirstOrDefault(run => store.HasViolation(run.Id)) is { } violating) return new(violating, choice);
+            return Among(runs.Where(IsCached), store.Find) with { Choice = choice };
         }
 
         error.Write(Invariant($"simulating {runs.Count} runs to find the worst; after 'run', they would be cached\n"));
         MemoryRuns memory = new(options.Workers);
         Dictionary<RunKey, RunRecord?> records = [];
+        // Simulate in chunks, and keep only compact records, to limit memory.
         foreach (PlannedRun[] chunk in runs.Chunk(16 * options.Workers))
         {
             memory.Simulate(file, chunk, _ => { }, cancel);
-            if (Array.Find(chunk, run => memory.FailureOf(run) is { IsResult: true }) is { } broken)
-                return new(broken);
+            // A violated protocol invariant is worse than any symptom.
+            if (Array.Find(chunk, run => memory.FailureOf(run) is { IsResult: true }) is { } violatingRun)
+                return new(violatingRun);
             foreach (PlannedRun run in chunk) records[run.Key] = memory.Find(run)?.Compact();
         }
 
@@ -60,16 +62,17 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
                 : [.. requested.Filter(plan), .. ScenarioVariants.FindAll(requested.Filter(plan), plan)];
     }
 
-    /// <summary>The worst of some runs. One without a record has failed, and has no story.</summary>
+    /// <summary>The worst of some runs. A run without a record has failed, so it is chosen only if all have.</summary>
     public static WorstRun Among(IEnumerable<PlannedRun> runs, Func<PlannedRun, RunRecord?> find)
     {
         var all = (
             from run in runs
             let record = find(run)
             let measured = record is null ? null : RunCompletion.CompleteAlone(run, record).Measurement
-            // A run without a record has the default rank, which is below every other.
-            select (Run: run, Rank: measured is null ? default : (true, Symptoms.StoryRank(measured)),
-                Outcomes: measured is null ? [] : SizedOutcome.Find(measured))).ToArray();
+            // Tuples compare by their first element, so the default, with false, ranks below every measured run.
+            let rank = measured is null ? default : (HasRecord: true, Symptoms.StoryRank(measured))
+            let outcomes = measured is null ? [] : SizedOutcome.Find(measured)
+            select (Run: run, Rank: rank, Outcomes: outcomes)).ToArray();
         var worst = all.MaxBy(entry => entry.Rank);
         return new WorstRun(worst.Run)
         {

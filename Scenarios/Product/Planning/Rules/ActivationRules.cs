@@ -21,10 +21,7 @@ internal static class ActivationRules
             if (upgrade.Images.FirstOrDefault(image => activation.Allows(Role.Execution, image)) is not { } enough)
                 continue;
             ILookup<Role, int> stranded = Enumerable.Range(0, nodes.Count)
-                .Where(node => nodes[node] is { FirstEpoch: 0, LastEpoch: int.MaxValue }
-                    && activation.Stops(nodes[node].Role, upgrade.FirstOf(node))
-                    && !PlannedOperations.Given(upgrade, operation => operation == node)
-                        .Any(image => activation.Allows(nodes[node].Role, upgrade.Images[image])))
+                .Where(node => IsStranded(node, nodes[node], activation, upgrade))
                 .ToLookup(node => nodes[node].Role);
             if (stranded.Count == 0) continue;
             string who = Words.List([.. stranded.OrderBy(role => role.Key)
@@ -34,6 +31,15 @@ internal static class ActivationRules
                 + $"'releases: [ {{ image: {enough.Name}, at: 0s }} ]' under 'upgrade'");
             yield break;
         }
+    }
+
+    /// <summary>Whether a member of all epochs stops at the activation, and never gets an image that can resume.</summary>
+    private static bool IsStranded(int node, NodeSpec spec, Activation activation, UpgradeSpec upgrade)
+    {
+        bool isMemberThroughout = spec is { FirstEpoch: 0, LastEpoch: int.MaxValue };
+        if (!isMemberThroughout || !activation.Stops(spec.Role, upgrade.FirstOf(node))) return false;
+        SortedSet<int> plannedImages = PlannedOperations.Given(upgrade, operation => operation == node);
+        return !plannedImages.Any(image => activation.Allows(spec.Role, upgrade.Images[image]));
     }
 
     /// <summary>The version boundaries that are never replaced or deleted, and the requested version upgrades.
@@ -50,20 +56,23 @@ internal static class ActivationRules
                     SemanticVersion? required = SemanticVersion.Parse(boundary.Version);
                     yield return new Activation(
                         Invariant($"version {boundary.Version} at height {boundary.Height.Value}"),
-                        (role, image) => strategy.StopOf(role, image, default) is not null
+                        Stops: (role, image) => strategy.StopOf(role, image, default) is not null
                             || (role == Role.Verification && strategy.VerifierStop(isFirst: true) is not null),
-                        image => !(image.Version?.CompareTo(required) < 0), boundary);
+                        // An image without a version counts as new enough.
+                        Suffices: image => !(image.Version?.CompareTo(required) < 0),
+                        boundary);
                     break;
                 case ContractCall.Emit { Event: ServiceEvent.ProtocolStateVersionUpgrade requested }:
                     yield return new Activation(
                         Invariant($"protocol version {requested.NewVersion}"),
-                        (_, _) => true, image => image.Protocol.NewestRead >= requested.NewVersion);
+                        Stops: (_, _) => true,
+                        Suffices: image => image.Protocol.NewestRead >= requested.NewVersion);
                     break;
                 case ContractCall.Emit { Event: ServiceEvent.ExecutionVersionUpgrade asked }:
                     yield return new Activation(
                         Invariant($"execution version {asked.NewVersion}"),
-                        (role, _) => role is Role.Execution or Role.Verification,
-                        image => image.Execution.NewestRead >= asked.NewVersion);
+                        Stops: (role, _) => role is Role.Execution or Role.Verification,
+                        Suffices: image => image.Execution.NewestRead >= asked.NewVersion);
                     break;
             }
         }

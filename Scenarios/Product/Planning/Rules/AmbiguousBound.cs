@@ -6,10 +6,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Finds the bounds with <c>than</c> that would let large regressions pass, and suggests a corrected entry.
-/// There are two mistakes: bounding only the better side, and writing a percentage that is read as percentage points.
-/// </summary>
-/// <remarks>All warnings on one bound suggest the same entry, which corrects both mistakes.</remarks>
+/// <summary>Finds the bounds that would let large regressions pass, and suggests a corrected YAML entry. A bound is a limit or an expectation; its ends are keys such as <c>min</c> and <c>max</c>. With <c>than</c>, it applies to the difference from a reference set.</summary>
+/// <remarks>There are two mistakes. One is to bound only the better side, as with a <c>min</c> for a latency. The other is a plain <c>5%</c> for a metric that is itself a share: that is read as percentage points, but may mean 5 % of the reference's value. All warnings on one bound suggest the same entry, which corrects both.</remarks>
 /// <param name="siblings">All entries under the bound's key.</param>
 internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLimit> siblings)
 {
@@ -17,36 +15,42 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
 
     private readonly MetricDefinition metric = bound.Limit.Metric;
 
-    /// <summary>The end that bounds a deterioration; null if the bound has no better and worse side.</summary>
+    /// <summary>The key that limits a deterioration, such as <c>max</c> if lower is better; null if neither direction is worse.</summary>
     private string? WorseSide => metric.Criterion.Preferred switch
     {
         PreferredDirection.Lower => Max,
         PreferredDirection.Higher => Min,
-        // Only a percentage compares absolute values.
+        // Only a relative bound compares absolute values, of which the higher one is worse.
         PreferredDirection.Zero when bound.IsRelative || MeansRelative => Max,
         _ => null,
     };
 
-    /// <summary>The only end, if it is on the better side, and no other entry bounds the worse one.</summary>
-    private BoundEnd? WrongSide => bound.Ends is [{ Key: Min or Max } only] && WorseSide is { } worse
-        && only.Key != worse && !siblings.Any(other => CoversSide(other, worse)) ? only : null;
+    /// <summary>The bound's only end, if that is on the better side and no other entry bounds the worse one; otherwise null.</summary>
+    private BoundEnd? WrongSide
+    {
+        get
+        {
+            if (bound.Ends is not [{ Key: Min or Max } onlyEnd] || WorseSide is not { } worseKey) return null;
+            return onlyEnd.Key == worseKey || siblings.Any(other => CoversSide(other, worseKey)) ? null : onlyEnd;
+        }
+    }
 
-    /// <summary>The first percentage that means points without saying so.</summary>
+    /// <summary>The first end that is a plain percentage, if the metric is a share; otherwise null.</summary>
     private BoundEnd? AmbiguousEnd =>
         AmountFormat.Whole(metric) is null ? null : bound.Ends.FirstOrDefault(IsPlainPercentage);
 
-    /// <summary>Whether all ends can become relative. Beside an amount in the metric's unit, none can.</summary>
+    /// <summary>Whether the ambiguous percentage can be rewritten as a share of the reference's value. It cannot if another end is an amount in the metric's unit.</summary>
     private bool MeansRelative =>
         AmbiguousEnd is not null && bound.Ends.All(end => end.IsZero || end.IsOpen || IsPlainPercentage(end));
 
-    /// <summary>Adds their warnings to the entries under one key.</summary>
+    /// <summary>Copies the bounds under one key, and sets the warnings of those that have <c>than</c>.</summary>
     public static WrittenLimit[] Mark(IReadOnlyList<WrittenLimit> bounds) => [.. bounds.Select(entry =>
         entry.Than is null ? entry : entry with { Warnings = [.. new AmbiguousBound(entry, bounds).Warnings()] })];
 
     /// <summary>Warns of each ambiguous bound before any run is simulated.</summary>
     public static IEnumerable<Note> Notes(Scenario scenario) =>
         from entry in scenario.Expectations.Select(expected => expected.Written!).Concat(scenario.Limits)
-        // Variants have the bounds of their scenario.
+        // A variant shares its bounds with the base case, which already has the warning.
         where scenario.Variant is null
         from warning in entry.Warnings.Take(1)
         let subject = FormattableString.Invariant($"the bound in line {entry.At.Line}")
@@ -72,6 +76,7 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
             MeansRelative ? $"{Strings.Joined(literal, "and")} for points" : null);
     }
 
+    /// <param name="literal">Advice for a user who meant the bound as it is read; null for none.</param>
     private BoundWarning Warning(string cause, string reason, string? literal)
     {
         string entry = BlockText.InLine(bound.Source! with { Entries = [.. bound.Source.Entries.Select(Corrected)] });
@@ -81,12 +86,17 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
 
     /// <summary>Whether another entry bounds one side of the same change, in at least the same sets and conditions.
     /// </summary>
-    private bool CoversSide(WrittenLimit other, string side) =>
-        other.Limit.Metric == metric && other.Than?.Text == bound.Than!.Text
-        && (other.Set is null || other.Set.Text == bound.Set?.Text)
-        && (other.In is [] || (bound.In is not [] && bound.In.All(name => other.AsSetLimit.HoldsIn(name.Text))))
-        && (side is Min ? other.Limit.Min : other.Limit.Max) is not null;
+    private bool CoversSide(WrittenLimit other, string side)
+    {
+        if (other.Limit.Metric != metric || other.Than?.Text != bound.Than!.Text) return false;
+        // Without a set or a list of conditions, an entry applies to all of them.
+        if (other.Set is not null && other.Set.Text != bound.Set?.Text) return false;
+        bool coversConditions =
+            other.In is [] || (bound.In is not [] && bound.In.All(name => other.AsSetLimit.HoldsIn(name.Text)));
+        return coversConditions && (side is Min ? other.Limit.Min : other.Limit.Max) is not null;
+    }
 
+    /// <summary>Gives an end's percentage an explicit meaning, and moves a lone end to the worse side. Other entries are unchanged.</summary>
     private YamlEntry Corrected(YamlEntry entry)
     {
         if (bound.Ends.FirstOrDefault(boundEnd => boundEnd.Key == entry.Key.Text) is not { } end) return entry;

@@ -1,13 +1,12 @@
 using FlowSim.ProtocolState;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
 using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>
-/// Warnings about plans whose change of execution rules makes nodes diverge regardless of what operators do.
-/// </summary>
+/// <summary>Warnings about plans whose change of execution rules makes nodes diverge regardless of what operators do. A behaviour is one set of execution rules in an image. It is tied to an activation by a key such as <c>from-height</c>.</summary>
 /// <remarks>Entries under <c>mistakes</c> and <c>initial</c> are taken as intentional.</remarks>
 internal static class BehaviourRules
 {
@@ -24,20 +23,15 @@ internal static class BehaviourRules
         IReadOnlyList<WrittenRollout> written = run.EffectiveScenario.Upgrade!.Rollouts;
         foreach ((WrittenRollout text, Rollout rollout) in written.Zip(upgrade.Rollouts))
         {
-            ILookup<bool, SpecifiedChange.FromHeight> passed = changes.ToLookup(change =>
-                change.Height <= rollout.NotBefore
-                || PlannedLength.TimeOf(change.Height.Value, run.Set) <= rollout.From);
-            Behaviour ownBehaviour = upgrade.Images[rollout.Image].ForEveryBlock;
-            // Warn only if the image's rules differ from those in force, and belong to a height that is still ahead.
-            if (!rollout.Restarts || rollout.Procedure is not null || RolesIn(rollout, run) is not [_, ..] roles
-                || !Differ(ownBehaviour, upgrade.Images[passed[true].LastOrDefault()?.Image ?? 0].ForEveryBlock)
-                || passed[false].FirstOrDefault(change => upgrade.Images[change.Image].ForEveryBlock == ownBehaviour)
-                    is not { Height.Value: var height }) continue;
+            if (!rollout.Restarts || rollout.Procedure is not null) continue;
+            Role[] roles = RolesIn(rollout, run);
+            if (roles.Length == 0 || FutureHeightOfRules(rollout, changes, run) is not { } height) continue;
+            // A maximum version keeps the image from executing the earlier blocks.
             if (MaxVersionRules.RangeBelow(run, new Height(height)) is { } range
                 && upgrade.Images[rollout.Image].Exceeds(range)) continue;
             SimTime planned = PlannedLength.TimeOf(height, run.Set);
-            if (roles is [Role.Verification] && rollout.From + (rollout.Pace.Everybody ?? default) >= planned)
-                continue;
+            SimDuration rolloutLength = rollout.Pace.Everybody ?? SimDuration.Zero;
+            if (roles is [Role.Verification] && rollout.From + rolloutLength >= planned) continue;
             string stop = roles.Contains(Role.Verification) ? " and 'verifiers: like-execution' in the strategy" : "";
             yield return new Note(Invariant($"early rollout {text.FromAt.Line}"),
                 Invariant($"line {text.FromAt.Line}: {string.Join(" and ", roles.Select(NodesFormat.NameOf))} nodes ")
@@ -49,34 +43,51 @@ internal static class BehaviourRules
         }
     }
 
+    /// <summary>The height from which the rules of a rollout's image are correct; null unless they differ from the rules in force when the rollout begins, and that height is still ahead.</summary>
+    private static ulong? FutureHeightOfRules(Rollout rollout, SpecifiedChange.FromHeight[] changes, PlannedRun run)
+    {
+        IReadOnlyList<Image> images = run.Spec.Upgrade!.Images;
+        Behaviour rolledOut = images[rollout.Image].ForEveryBlock;
+        int imageInForce = changes.LastOrDefault(IsPast)?.Image ?? 0;
+        if (!Differ(rolledOut, images[imageInForce].ForEveryBlock)) return null;
+        return changes.FirstOrDefault(change => !IsPast(change) && images[change.Image].ForEveryBlock == rolledOut)
+            ?.Height.Value;
+
+        bool IsPast(SpecifiedChange.FromHeight change) =>
+            change.Height <= rollout.NotBefore || PlannedLength.TimeOf(change.Height.Value, run.Set) <= rollout.From;
+    }
+
     /// <summary>Warns if an image's new execution rules apply before the strategy's activation, or never.</summary>
     public static IEnumerable<Note> Untied(PlannedRun run)
     {
-        if (run.EffectiveScenario.Upgrade is not { WrittenStrategy.Kind: { Condition: { } condition } kind } text
+        if (run.EffectiveScenario.Upgrade is not { WrittenStrategy.Kind: { Condition: { } activationKey } kind } text
             || run.Spec.Upgrade is not { Strategy: not RollingUpgrade } upgrade) yield break;
+        Image firstImage = upgrade.Images[0];
         foreach (int index in PlannedOperations.Given(upgrade, node => Executes(run.Spec.Nodes[node].Role)))
         {
             (Image image, WrittenImage written) = (upgrade.Images[index], text.ImageTexts[index]);
+            // The rules that this image applies before the activation, and those that it should apply.
             (Behaviour behaviour, Behaviour expected) = upgrade.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade
-                ? (UntiedOnlyIn(image, upgrade.Images[0]), UntiedOnlyIn(upgrade.Images[0], image))
-                : (InitialBehaviourOf(image, run), InitialBehaviourOf(upgrade.Images[0], run));
-            (string fix, string versions) = AdviseActivation(run, condition.Key, image);
-            int entry = image.Behaviours.ToList().FindIndex(imageBehaviour => imageBehaviour.Behaviour == behaviour);
-            if (Differ(behaviour, expected) && upgrade.Images.Take(index).All(
-                earlier => earlier.Behaviours.All(imageBehaviour => imageBehaviour.Behaviour != behaviour)))
+                ? (UntiedOnlyIn(image, firstImage), UntiedOnlyIn(firstImage, image))
+                : (InitialBehaviourOf(image, run), InitialBehaviourOf(firstImage, run));
+            (string fix, string versions) = AdviseActivation(run, activationKey.Key, image);
+            if (Differ(behaviour, expected) && !upgrade.Images.Take(index)
+                .Any(earlier => earlier.Behaviours.Any(entry => entry.Behaviour == behaviour)))
             {
-                int line = (entry < 0 ? written.Name : written.Behaviours[entry].Name).At.Line;
-                yield return new Note($"untied {image.Name}", Invariant($"line {line}: ") + (entry < 0
-                    ? $"'{image.Name}' lacks the behaviour of '{upgrade.Images[0].Name}' for blocks before the "
-                        + "activation, so nodes that get it in time diverge; list that behaviour last, after one with "
-                        + fix
-                    : $"'{written.Behaviours[entry].Name.Text}' is not tied to the activation, so under '{kind.Name}' "
+                int position = image.Behaviours.ToList().FindIndex(entry => entry.Behaviour == behaviour);
+                bool isListed = position >= 0;
+                YamlScalar name = isListed ? written.Behaviours[position].Name : written.Name;
+                string problem = isListed
+                    ? $"'{name.Text}' is not tied to the activation, so under '{kind.Name}' "
                         + $"nodes with '{image.Name}' apply it to earlier blocks too, and diverge; write {fix} in the "
-                        + "behaviour") + versions);
+                        + "behaviour"
+                    : $"'{image.Name}' lacks the behaviour of '{firstImage.Name}' for blocks before the "
+                        + "activation, so nodes that get it in time diverge; list that behaviour last, after one with "
+                        + fix;
+                yield return new Note($"untied {image.Name}", Invariant($"line {name.At.Line}: ") + problem + versions);
             }
 
-            foreach (WrittenImageBehaviour never in
-                written.Behaviours.Where(imageBehaviour => IsNeverActive(imageBehaviour.Value, run)))
+            foreach (WrittenImageBehaviour never in written.Behaviours.Where(entry => IsNeverActive(entry.Value, run)))
             {
                 yield return new Note($"never {never.Name.Text}", Invariant($"line {never.ConditionAt.Line}: ")
                     + $"'{never.Name.Text}' never applies, as governance never activates its version; write {fix}");
@@ -93,14 +104,13 @@ internal static class BehaviourRules
         if (run.Spec.Upgrade is not { Strategy: ProtocolVersionUpgrade } upgrade) yield break;
         // In an upgrade study the late stop is requested explicitly, so it needs no warning.
         if (run.Scenario.Expansion is not null) yield break;
-        Image[] stale = [.. Enumerable.Range(0, run.Spec.Nodes.Count).Where(node => Executes(run.Spec.Nodes[node].Role)
-                && !upgrade.Rollouts.Any(rollout => rollout.Nodes.Contains(node) && rollout.NeverPerMillion == 0))
+        Image[] stale = [.. Enumerable.Range(0, run.Spec.Nodes.Count)
+            .Where(node => Executes(run.Spec.Nodes[node].Role) && !IsSureToUpgrade(node))
             .Select(upgrade.FirstOf).Distinct()];
         foreach (SpecifiedChange.FromVersion change in ChangesOf(run).OfType<SpecifiedChange.FromVersion>())
         {
             Behaviour expected = upgrade.Images[change.Image].BehaviourFor(change.Version);
-            foreach (Image old in stale.Where(image => image.Protocol is var versions
-                && versions.NewestRead < change.Version && change.Version <= versions.NewestMade
+            foreach (Image old in stale.Where(image => CreatesButCannotRead(image.Protocol, change.Version)
                 && Differ(image.BehaviourFor(change.Version), expected)))
             {
                 yield return new Note($"stops late {old.Name}", $"'{old.Name}' stops only after the "
@@ -109,11 +119,18 @@ internal static class BehaviourRules
                     + Invariant($"[{old.Protocol.Oldest}, {old.Protocol.NewestRead}]' for an image that stops before"));
             }
         }
+
+        bool IsSureToUpgrade(int node) =>
+            upgrade.Rollouts.Any(rollout => rollout.Nodes.Contains(node) && rollout.NeverPerMillion == 0);
+
+        static bool CreatesButCannotRead(VersionSupport support, ulong version) =>
+            support.NewestRead < version && version <= support.NewestMade;
     }
 
     public static IEnumerable<ContractCall> GovernanceCalls(PlannedRun run) =>
         (run.Spec.Protocol?.Governance ?? []).OrderBy(act => act.At).Select(act => act.Call);
 
+    /// <summary>The changes of the correct rules: those under <c>specified</c>, or else those that governance's calls imply.</summary>
     private static IReadOnlyList<SpecifiedChange> ChangesOf(PlannedRun run) => run.Spec.Upgrade!.Specified.Count > 0
         ? run.Spec.Upgrade.Specified
         : run.Spec.Upgrade.Strategy.Changes(run.Spec.Upgrade.Images, [.. GovernanceCalls(run)]);
@@ -147,13 +164,22 @@ internal static class BehaviourRules
     private static string[] RequestedBoundaries(PlannedRun run) =>
         [.. GovernanceCalls(run).OfType<ContractCall.SetBoundary>().Select(set => set.Boundary.Version)];
 
-    private static bool IsNeverActive(ImageBehaviour entry, PlannedRun run) =>
-        (run.Spec.Upgrade!.Strategy.Readiness is null && entry.ProtocolVersion
-            > RequestedVersions<ServiceEvent.ProtocolStateVersionUpgrade>(run)
-                .Append(run.Spec.Protocol?.Version ?? 0).Max())
-        || entry.ExecutionVersion > RequestedVersions<ServiceEvent.ExecutionVersionUpgrade>(run).Append(0UL).Max()
-        || (entry.FromVersion is { } from
-            && RequestedBoundaries(run).All(version => from.CompareTo(SemanticVersion.Parse(version)) > 0));
+    /// <summary>Whether a behaviour is tied to a version above all that governance requests.</summary>
+    private static bool IsNeverActive(ImageBehaviour entry, PlannedRun run)
+    {
+        bool activatesByNodeSignals = run.Spec.Upgrade!.Strategy.Readiness is not null;
+        if (!activatesByNodeSignals)
+        {
+            ulong newestProtocol = RequestedVersions<ServiceEvent.ProtocolStateVersionUpgrade>(run)
+                .Append(run.Spec.Protocol?.Version ?? 0).Max();
+            if (entry.ProtocolVersion > newestProtocol) return true;
+        }
+
+        ulong newestExecution = RequestedVersions<ServiceEvent.ExecutionVersionUpgrade>(run).Append(0UL).Max();
+        if (entry.ExecutionVersion > newestExecution) return true;
+        return entry.FromVersion is { } from
+            && RequestedBoundaries(run).All(version => from.CompareTo(SemanticVersion.Parse(version)) > 0);
+    }
 
     /// <summary>
     /// Advice for a warning: the activation key to add to a behaviour, and any version range to add to its image.

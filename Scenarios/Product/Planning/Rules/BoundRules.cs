@@ -8,7 +8,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Finds the bounds that no value of their metric can break.</summary>
+/// <summary>Finds the bounds, such as limits and expectations, that no value of their metric can break. The rules take one run of each parameter set.</summary>
 internal static class BoundRules
 {
     public static IEnumerable<Note> Ambiguous(PlannedRun[] sets) => AmbiguousBound.Notes(sets[0].Scenario);
@@ -27,24 +27,26 @@ internal static class BoundRules
     private static IEnumerable<Note> FindTooWide(PlannedRun[] sets)
     {
         Scenario scenario = sets[0].Scenario;
-        IEnumerable<(string What, SourcePosition At, Limit Limit, bool IsOfDifference)> bounds =
-        [
-            .. scenario.Limits.Where(limit => !limit.IsRelative)
-                .Select(writtenLimit => ("limit", writtenLimit.At, writtenLimit.Limit, writtenLimit.Than is not null)),
-            .. scenario.Expectations.Where(expectation => !expectation.AsSetLimit.IsRelative)
-                .Select(
-                    expectation => ("expectation", expectation.At, expectation.Limit, expectation.Than is not null)),
-            .. scenario.Map?.Text is { } map ? [("outcome", map.OutcomeAt, map.Outcome, false)]
-                : ((string, SourcePosition, Limit, bool)[])[],
-            .. (scenario.Grid?.Text.Scoreboard ?? []).SelectMany(criterion => criterion.All)
-                .Select(condition => ("condition", condition.Case.At, condition.Outcome, false)),
-        ];
-        // Variants have the bounds of their scenario.
-        return from bound in scenario.Variant is null ? bounds : []
+        // A variant shares its bounds with the base case, which already has the warning.
+        if (scenario.Variant is not null) return [];
+        return from bound in AbsoluteBounds(scenario)
                let why = Reason(bound.Limit, bound.IsOfDifference, sets)
                where why is not null
                select new Note(Invariant($"cannot fail {bound.At.Line}"),
                    Invariant($"the {bound.What} in line {bound.At.Line} cannot fail, as {why}"));
+    }
+
+    /// <summary>The bounds that are in their metric's unit, and not a percentage of a reference set's value.</summary>
+    private static IEnumerable<(string What, SourcePosition At, Limit Limit, bool IsOfDifference)> AbsoluteBounds(
+        Scenario scenario)
+    {
+        foreach (var limit in scenario.Limits.Where(limit => !limit.IsRelative))
+            yield return ("limit", limit.At, limit.Limit, IsOfDifference: limit.Than is not null);
+        foreach (var expected in scenario.Expectations.Where(expected => !expected.AsSetLimit.IsRelative))
+            yield return ("expectation", expected.At, expected.Limit, IsOfDifference: expected.Than is not null);
+        if (scenario.Map?.Text is { } map) yield return ("outcome", map.OutcomeAt, map.Outcome, IsOfDifference: false);
+        foreach (var condition in (scenario.Grid?.Text.Scoreboard ?? []).SelectMany(criterion => criterion.All))
+            yield return ("condition", condition.Case.At, condition.Outcome, IsOfDifference: false);
     }
 
     /// <summary>Warns of each limit whose reference is the only set.</summary>
@@ -69,6 +71,7 @@ internal static class BoundRules
         }
     }
 
+    /// <summary>Why a limit admits every possible value, with advice; null if it can fail.</summary>
     private static string? Reason(Limit limit, bool isOfDifference, PlannedRun[] sets)
     {
         MetricDefinition metric = limit.Metric;
@@ -78,8 +81,8 @@ internal static class BoundRules
         string subject = isOfDifference ? $"a difference in {metric.Name}" : metric.Name;
         if (limit.Max is not { } max) return Invariant($"{subject} is never below {min}; write a higher 'min'");
         string key = limit.IsDistance ? "within" : "max";
-        return Invariant($"{subject} is at most {maximum}; ") + (metric.Unit is "share" && max is > 1 and < 100
-            ? Invariant($"for {max}%, write '{key}: {max}%'")
-            : $"write a lower '{key}'");
+        bool mayMeanPercent = metric.Unit is "share" && max is > 1 and < 100;
+        string advice = mayMeanPercent ? Invariant($"for {max}%, write '{key}: {max}%'") : $"write a lower '{key}'";
+        return Invariant($"{subject} is at most {maximum}; ") + advice;
     }
 }

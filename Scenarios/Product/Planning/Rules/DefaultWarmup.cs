@@ -31,14 +31,14 @@ internal static class DefaultWarmup
             .Concat(
                 text.Conditions.SelectMany(variant => text.Sets.SelectMany(set => set.LiveChangesIn(text, variant))))
             .Concat(text.Conditions.SelectMany(condition => condition.LiveChanges));
-        return sets.SelectMany(set => Faults(set.Faults, end).Concat(Steps(set.Pipeline ?? pipeline))
-                .Concat(Upgrades(set.Upgrade ?? upgrade, set.Protocol ?? protocol, set)))
-            .Concat(Faults(faults, end)).Concat(Changes(changes))
-            .Select(next => WarmupBefore(next, view)).Append(views).Min();
+        IEnumerable<Event> ofSets = sets.SelectMany(set => Faults(set.Faults, end)
+            .Concat(Steps(set.Pipeline ?? pipeline))
+            .Concat(Upgrades(set.Upgrade ?? upgrade, set.Protocol ?? protocol, set)));
+        IEnumerable<Event> ofScenario = Faults(faults, end).Concat(Changes(changes));
+        return ofSets.Concat(ofScenario).Select(next => WarmupBefore(next, view)).Append(views).Min();
     }
 
-    /// <summary>Warns about events that begin during the warm-up, unless only periods are judged, which cover them.
-    /// </summary>
+    /// <summary>Warns about faults, upgrades, load steps and live changes that begin during the warm-up.</summary>
     public static IEnumerable<Note> EarlyEvents(PlannedRun run)
     {
         if (JudgesOnlyPeriods(run.Scenario)) return [];
@@ -55,6 +55,7 @@ internal static class DefaultWarmup
                     $"{WarmupBefore(next, run.Set.Epoch.TargetView)}', or a later {next.Kind}")));
     }
 
+    /// <summary>Whether the primary metrics and all bounds concern only periods of the run, or symptoms. Periods include events in the warm-up, which then need no warning.</summary>
     private static bool JudgesOnlyPeriods(Scenario scenario) => scenario.Criteria is { Decides.Count: > 0 } criteria
         && criteria.Decides.All(metric => RunPeriods.Has(metric) || criteria.RanksByPeriod(metric))
         && scenario.Expectations.Select(expectation => expectation.Limit)
@@ -96,9 +97,10 @@ internal static class DefaultWarmup
     private static Event Written(string kind, int line, SimTime from) =>
         new(kind, FormattableString.Invariant($"{kind} in line {line}"), from);
 
+    /// <summary>Half of the views that are planned before a disturbance.</summary>
     private static ulong WarmupBefore(Event next, SimDuration view) =>
         (ulong)((next.From - SimTime.Zero).Nanoseconds / view.Nanoseconds) / 2;
 
-    /// <summary>A fault or upgrade step, with its start time.</summary>
+    /// <summary>A fault, upgrade step, load step or live change, with its start time.</summary>
     private readonly record struct Event(string Kind, string Name, SimTime From);
 }

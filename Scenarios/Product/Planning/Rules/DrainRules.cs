@@ -3,7 +3,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks that an upgrade can be drained.</summary>
+/// <summary>Checks that an upgrade can have a drain, in which execution nodes wait at the version boundary while the verification nodes upgrade.</summary>
 internal static class DrainRules
 {
     /// <summary>A drain needs flow-go's height-coordinated upgrade, to one release at one boundary at a time.</summary>
@@ -15,19 +15,26 @@ internal static class DrainRules
         if (hcu.InitialRange is not null)
             throw at.Error("under a maximum version, nodes exit at the boundary; remove 'drain' or 'max-version'"
                 + (plan.Scenario.IsArmStudy ? "" : ", the latter with any 'initial-max-version'"));
-        if (hcu.VerifierFlag is not null || hcu.Others?.Verification is not null)
+        bool verifiersStopThemselves = hcu.VerifierFlag is not null || hcu.Others?.Verification is not null;
+        if (verifiersStopThemselves)
             throw at.Error("in a drain, operators restart the verification nodes; remove their stop from 'strategy'");
-        if (DrainFormat.Boundaries(plan.Scenario.Protocol)
-            .DistinctBy(boundary => boundary with { Height = default }).Count() != 1
-            || DrainFormat.Standing(plan.Scenario.Protocol).Count() > 1 || plan.Spec.Releases is not [var release]
-            || !plan.Spec.Images[release.Image].Meets(drain.Boundary.Version)
-            || plan.Spec.Images[0].Meets(drain.Boundary.Version))
+        if (!HasOneBoundary(plan.Scenario.Protocol) || !HasOneReleaseFor(drain.Boundary, plan.Spec))
             throw at.Error("'drain' needs exactly one 'version-boundary' under 'governance', above the first image's "
                 + "version, and one entry of 'releases' that meets it; to move the boundary, add a "
                 + "'delete-boundary' for the old height");
     }
 
-    /// <summary>A hazard cannot strike more nodes than there are.</summary>
+    /// <summary>Whether all boundaries are the same but for their height, and governance leaves at most one undeleted.</summary>
+    private static bool HasOneBoundary(WrittenProtocol? protocol) =>
+        DrainFormat.Boundaries(protocol).DistinctBy(boundary => boundary with { Height = default }).Count() == 1
+        && DrainFormat.Standing(protocol).Count() <= 1;
+
+    /// <summary>Whether there is exactly one release, and it meets the boundary's version while the first image does not.</summary>
+    private static bool HasOneReleaseFor(VersionBoundary boundary, UpgradeSpec upgrade) =>
+        upgrade.Releases is [var release] && upgrade.Images[release.Image].Meets(boundary.Version)
+        && !upgrade.Images[0].Meets(boundary.Version);
+
+    /// <summary>Rejects mishaps of a drain, such as <c>lost-stops</c>, that affect more nodes than the role has.</summary>
     public static void Hazards(PlannedUpgrade plan)
     {
         if (plan is not { Spec.Drain: { } drain, Text.Drain.Text.At: var at }) return;

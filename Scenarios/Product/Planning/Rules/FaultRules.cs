@@ -19,8 +19,9 @@ internal static class FaultRules
         foreach ((WrittenFault.AtNodes text, NodeFault fault) in
             resolved.Scenario.Faults.OfType<WrittenFault.AtNodes>().Zip(resolved.NodeFaults))
         {
-            bool areNodesUnknown = !resolved.IsResolvedForSeed && Selectors.Vary(text.Who, resolved.Scenario);
-            if (!fault.Effect.IsDown || areNodesUnknown) continue;
+            if (!fault.Effect.IsDown) continue;
+            // Randomly selected nodes are checked later, for each seed.
+            if (!resolved.IsResolvedForSeed && Selectors.Vary(text.Who, resolved.Scenario)) continue;
             foreach ((WrittenFault earlier, NodeFault other) in crashes)
                 RejectOverlap(text, fault, earlier, other, resolved.Nodes);
             crashes.Add((text, fault));

@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates hard forks whose height or time is compiled into the images.</summary>
+/// <summary>Validates hard forks whose position, a height or a time, is compiled into the images. A release is the first image of each version, and may move or withdraw the fork of an earlier release.</summary>
 internal static class ForkRules
 {
     /// <summary>
@@ -17,11 +17,12 @@ internal static class ForkRules
     /// <exception cref="ScenarioException">No release has a fork.</exception>
     public static (WrittenImageBehaviour Entry, bool IsOfNewest) Earliest(PlannedUpgrade plan, string key, string what)
     {
-        ForkSchedule schedule = ForkSchedule.Of(plan.Spec, _ => 0)!;
+        ForkSchedule schedule = ForkSchedule.Of(plan.Spec, heightAt: _ => 0)!;
         IReadOnlyList<WrittenImage> images = plan.Text.ImageTexts;
-        if (schedule.Releases.Reverse().SelectMany(release => images[release].Behaviours).Where(IsFork)
-            .MinBy(entry => schedule.PositionOf(entry.Value)) is { } first)
-            return (first, images[schedule.Releases[^1]].Behaviours.Contains(first));
+        IEnumerable<WrittenImageBehaviour> forksNewestFirst =
+            schedule.Releases.Reverse().SelectMany(release => images[release].Behaviours).Where(IsFork);
+        if (forksNewestFirst.MinBy(entry => schedule.PositionOf(entry.Value)) is { } earliest)
+            return (earliest, images[schedule.Releases[^1]].Behaviours.Contains(earliest));
         if (images.FirstOrDefault(image => image.Behaviours.Any(IsFork)) is { } twin)
             throw twin.Name.At.Error($"only the first image of version {twin.Image.Version} defines the activation "
                 + $"{what}, and it has no behaviour with '{key}'; give this image a higher version");
@@ -34,8 +35,10 @@ internal static class ForkRules
     /// <summary>Warns if a release comes too late to move a fork, or may have dropped one by mistake.</summary>
     public static IEnumerable<Note> Revised(PlannedRun run)
     {
-        if (run.Spec.Upgrade is not { Specified.Count: 0 } upgrade
-            || ForkSchedule.Of(upgrade, at => (long)PlannedLength.ViewAt(at, run.Set)) is not { } schedule) yield break;
+        // With entries under `specified`, the file states the correct rules, and they do not follow from the releases.
+        if (run.Spec.Upgrade is not { Specified.Count: 0 } upgrade) yield break;
+        if (ForkSchedule.Of(upgrade, heightAt: at => (long)PlannedLength.ViewAt(at, run.Set)) is not { } schedule)
+            yield break;
         IReadOnlyList<WrittenImage> images = run.EffectiveScenario.Upgrade!.ImageTexts;
         foreach ((int release, Behaviour fork, long from, long? to, bool isInTime) in schedule.Revisions)
         {
@@ -45,14 +48,15 @@ internal static class ForkRules
             string line = Invariant($"line {images[release].Name.At.Line}: ");
             if (!isInTime && schedule.ActivationOf(fork) == from)
             {
-                yield return new Note($"late release {image} {name}", line
-                    + $"'{image}' {(to is { } moved ? $"moves '{name}' to {TextOf(moved)}" : $"lacks '{name}'")}, but "
-                    + $"no node is planned to get that image before {TextOf(long.Min(from, to ?? from))}. So '{name}' "
-                    + $"still activates at {TextOf(from)}, and a node that runs '{image}' has the wrong rules "
-                    + (to is { } other
-                        ? $"from {TextOf(long.Min(from, other))} until {TextOf(long.Max(from, other))}; "
-                        : "from then on; list the fork in that image too, or ")
-                    + "roll the image out earlier");
+                string revision = to is null ? $"lacks '{name}'" : $"moves '{name}' to {TextOf(to.Value)}";
+                long deadline = long.Min(from, to ?? from);
+                string wrongPeriod = to is null
+                    ? "from then on; list the fork in that image too, or "
+                    : $"from {TextOf(deadline)} until {TextOf(long.Max(from, to.Value))}; ";
+                yield return new Note($"late release {image} {name}",
+                    $"{line}'{image}' {revision}, but no node is planned to get that image before {TextOf(deadline)}. "
+                    + $"So '{name}' still activates at {TextOf(from)}, and a node that runs '{image}' has the wrong "
+                    + $"rules {wrongPeriod}roll the image out earlier");
             }
             else if (isInTime && schedule.ActivationOf(fork) is null && images[release].Behaviours.Count > 0)
             {
@@ -73,13 +77,16 @@ internal static class ForkRules
     public static IEnumerable<Note> SameVersion(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Specified.Count: 0 } upgrade
-            || ForkSchedule.Of(upgrade, _ => 0) is not { } schedule) return [];
+            || ForkSchedule.Of(upgrade, heightAt: _ => 0) is not { } schedule) return [];
         return from image in upgrade.Images
-               let first = upgrade.Images.First(candidate => candidate.Version?.CompareTo(image.Version) is null or 0)
+               let first = upgrade.Images.First(candidate => HasVersionOrNone(candidate, image.Version))
                where !ForksOf(image).SetEquals(ForksOf(first))
                select new Note($"same version {image.Name}", $"'{image.Name}' has other forks than '{first.Name}' but "
                    + $"the same version, so only those of '{first.Name}' count as correct; if it is a later release, "
                    + "give it a higher version");
+
+        static bool HasVersionOrNone(Image image, SemanticVersion? version) =>
+            image.Version is null || image.Version.CompareTo(version) == 0;
 
         HashSet<ImageBehaviour> ForksOf(Image image) =>
             [.. image.Behaviours.Where(entry => schedule.PositionOf(entry) is not null)];

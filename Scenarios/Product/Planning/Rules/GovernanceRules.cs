@@ -7,6 +7,7 @@ using FlowSim.Upgrades;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Validates the governance actions of an upgrade: version boundaries, versions and their timing.</summary>
+/// <remarks>Errors that the protocol itself handles are not raised if the upgrade has a <c>specified</c> key, which states the correct rules; the run then simulates the protocol's reaction.</remarks>
 internal static class GovernanceRules
 {
     /// <summary>Validates version boundaries against the images and each other.</summary>
@@ -81,9 +82,11 @@ internal static class GovernanceRules
 
     private static void RejectBeyondTheEnd(PlannedUpgrade plan, ulong boundary)
     {
-        if (plan.Spec.Strategy is not HeightCoordinatedUpgrade { Others.Farthest: > 0 and var farthest }) return;
+        // `also-stop` lets other roles stop some blocks after the boundary.
+        if (plan.Spec.Strategy is not HeightCoordinatedUpgrade { Others: { } otherStops }) return;
+        if (otherStops.Farthest == 0) return;
         SourcePosition at = plan.Text.WrittenStrategy.Find(StrategyFormat.AlsoStop)!.At;
-        plan.PlannedLength.Validate(at, "stop height", boundary + farthest);
+        plan.PlannedLength.Validate(at, "stop height", boundary + otherStops.Farthest);
     }
 
     /// <summary>
@@ -130,8 +133,8 @@ internal static class GovernanceRules
             if (plan.Text.Specified.Count == 0)
             {
                 RejectTooSoon(at, upgrade.ActiveView.Value, protocol.Spec.SafetyThreshold);
-                RejectJump(at, upgrade.NewVersion, isOfExecution ? 0 : protocol.Spec.Version,
-                    isOfExecution ? newestExecution : newest);
+                if (isOfExecution) RejectJump(at, upgrade.NewVersion, first: 0, newestExecution);
+                else RejectJump(at, upgrade.NewVersion, protocol.Spec.Version, newest);
             }
 
             if (isOfExecution) newestExecution = ulong.Max(newestExecution, upgrade.NewVersion);
@@ -177,7 +180,7 @@ internal static class GovernanceRules
         }
     }
 
-    /// <summary>The planned stops of consensus nodes at each boundary, at the target view time.</summary>
+    /// <summary>When each outdated consensus node stops for each boundary, at the target view time. Nodes that an earlier rollout reaches are left out.</summary>
     public static IEnumerable<(Height At, int Node, SimTime When)> Stops(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy: HeightCoordinatedUpgrade { Others.Consensus: { } range } } upgrade)

@@ -6,7 +6,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates software images and their assignment to nodes.</summary>
+/// <summary>Validates software images and their assignment to nodes. An image lists behaviours, which are execution rules, and bugs. A behaviour's condition is a key, such as <c>from-height</c>, that limits it to some blocks.</summary>
 internal static class ImageRules
 {
     /// <summary>
@@ -29,9 +29,9 @@ internal static class ImageRules
             {
                 WrittenImageBehaviour entry = image.Behaviours[i];
                 RejectIdleBehaviour(plan, entry, i);
-                if (plan.Spec.Strategy is not (CompiledHeightUpgrade or CompiledTimeUpgrade)
-                    && image.Behaviours.Take(i)
-                        .FirstOrDefault(behaviour => behaviour.Value.Covers(entry.Value)) is { } earlier)
+                bool firstMatchWins = plan.Spec.Strategy is not (CompiledHeightUpgrade or CompiledTimeUpgrade);
+                if (firstMatchWins
+                    && image.Behaviours.Take(i).FirstOrDefault(other => other.Value.Covers(entry.Value)) is { } earlier)
                     throw entry.Name.At.Error("this behaviour never applies: the first matching entry wins, and the "
                         + FormattableString.Invariant($"one in line {earlier.Name.At.Line} matches the same blocks; ")
                         + "reorder or remove one");
@@ -59,16 +59,20 @@ internal static class ImageRules
                 "without a protocol section blocks have no version; add 'protocol', or remove this key");
         StrategyKind strategy = plan.Text.WrittenStrategy.Kind;
         if (entry.Condition is { } condition && condition != strategy.Condition)
-            throw entry.ConditionAt.Error($"under '{strategy.Name}' "
-                + (strategy.Condition is null ? "an image applies the same rules to every "
-                + "block" : "this key has no effect")
-                + $"; {InsteadOfCondition(plan)}{OtherStrategy.Or(plan, StrategyWith(condition))}");
+        {
+            string reason = strategy.Condition is null
+                ? "an image applies the same rules to every block"
+                : "this key has no effect";
+            throw entry.ConditionAt.Error($"under '{strategy.Name}' {reason}; "
+                + $"{InsteadOfCondition(plan)}{OtherStrategy.Or(plan, StrategyWith(condition))}");
+        }
+
         if (place > 0 && strategy.Condition is null)
             throw entry.Name.At.Error(
                 $"under '{strategy.Name}' an image applies its first behaviour to every block; remove the others");
     }
 
-    /// <summary>A strategy whose activation is compiled in needs its own condition.</summary>
+    /// <summary>Advises to remove a condition, or to replace it if the strategy's activation is compiled in and so needs one.</summary>
     private static string InsteadOfCondition(PlannedUpgrade plan) =>
         plan.Spec.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade
             ? $"write '{plan.Text.WrittenStrategy.Kind.Condition!.Key}' instead"
@@ -126,7 +130,7 @@ internal static class ImageRules
             RejectUnsupported(image, image.Image.Protocol, protocol.Spec.Version, "the protocol state",
                 "protocol-versions");
             if (plan.Nodes[node].Role is Role.Execution or Role.Verification)
-                RejectUnsupported(image, image.Image.Execution, 0, "execution", "execution-versions");
+                RejectUnsupported(image, image.Image.Execution, first: 0, "execution", "execution-versions");
         }
     }
 
@@ -187,7 +191,8 @@ internal static class ImageRules
     {
         SortedSet<ulong> versions = [];
         if (plan.Scenario.Protocol is { } protocol) versions.Add(protocol.Spec.Version);
-        if (plan.Spec.Strategy.Readiness is not null)
+        bool activatesByNodeSignals = plan.Spec.Strategy.Readiness is not null;
+        if (activatesByNodeSignals)
             versions.UnionWith(plan.Spec.Images.Select(image => image.Protocol.NewestRead));
         if (plan.Spec.Strategy.Spork is { } spork) versions.Add(plan.Spec.Images[spork.Image].Protocol.NewestRead);
         foreach (WrittenGovernance act in plan.Governance)
@@ -213,7 +218,7 @@ internal static class ImageRules
 
     private static IEnumerable<Image> UnusedIn(UpgradeSpec upgrade)
     {
-        SortedSet<int> given = PlannedOperations.Given(upgrade, _ => true);
+        SortedSet<int> given = PlannedOperations.Given(upgrade, isSelected: _ => true);
         return upgrade.Images.Where((_, i) => !given.Contains(i));
     }
 
@@ -230,19 +235,20 @@ internal static class ImageRules
         {
             foreach (int node in who.Members)
             {
-                Image newest = given.Where(entry => entry.At < at && entry.Nodes.Contains(node))
-                    .Select(entry => entry.Image)
-                    .Concat(upgrade.Releases.Where(release =>
-                        release.At < at && MayStopAsOutdated(nodes[node].Role, upgrade))
-                        .Select(release => release.Image))
-                    .Select(number => upgrade.Images[number]).Append(upgrade.FirstOf(node))
-                    .MaxBy(candidate => candidate.Schema)!;
-                if (newest.Schema > upgrade.Images[image].Schema)
-                    return [new Note("no way back", $"at {PlannedLength.Format(at)} {nodes[node].Name} gets image "
-                        + $"'{upgrade.Images[image].Name}', which cannot start once '{newest.Name}' has migrated the "
-                        + "database, so the node stays offline" + (nodes[node].Role is Role.Consensus or Role.Collection
-                            ? ""
-                            : "; to downgrade, use the action 'restore-backup'"))];
+                Role role = nodes[node].Role;
+                IEnumerable<int> installed =
+                    given.Where(entry => entry.At < at && entry.Nodes.Contains(node)).Select(entry => entry.Image);
+                IEnumerable<int> released = upgrade.Releases
+                    .Where(release => release.At < at && MayStopAsOutdated(role, upgrade))
+                    .Select(release => release.Image);
+                Image newest = installed.Concat(released).Select(index => upgrade.Images[index])
+                    .Append(upgrade.FirstOf(node)).MaxBy(candidate => candidate.Schema)!;
+                if (newest.Schema <= upgrade.Images[image].Schema) continue;
+                bool canBeRestored = role is not (Role.Consensus or Role.Collection);
+                string advice = canBeRestored ? "; to downgrade, use the action 'restore-backup'" : "";
+                return [new Note("no way back", $"at {PlannedLength.Format(at)} {nodes[node].Name} gets image "
+                    + $"'{upgrade.Images[image].Name}', which cannot start once '{newest.Name}' has migrated the "
+                    + $"database, so the node stays offline{advice}")];
             }
         }
 

@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Plan rules for <c>set-config</c>.</summary>
+/// <summary>Plan rules for live changes (<c>set-config</c>), by which operators change a setting on running nodes. A change reaches its nodes between the times <c>At</c> and <c>At + Over</c>.</summary>
 internal static class LiveChangeRules
 {
     private static readonly SimDuration TimeAfterChange = SimDuration.FromSeconds(60);
@@ -64,7 +64,7 @@ internal static class LiveChangeRules
         }
     }
 
-    /// <summary>Warns of the throttle's keys in an image, as no release of flow-go can be given them.</summary>
+    /// <summary>Warns if an image configures the collection throttle, as flow-go has no startup flags for it.</summary>
     public static IEnumerable<Note> ThrottleInImage(PlannedRun run) =>
         from image in run.EffectiveScenario.Upgrade?.ImageTexts ?? []
         where RoleSettings.Throttle.Any(setting => setting.Field.IsSetIn(image.Switches))
@@ -76,6 +76,7 @@ internal static class LiveChangeRules
         "the minimum view duration exceeds the maximum. flow-go accepts that on a running node, and cruise control "
         + $"then always aims at the maximum, {GoDuration.FormatFlag(cruise.MaxViewDuration)}");
 
+    /// <summary>Rejects a change that puts the throttle's minimum sealing lag above its maximum on every node.</summary>
     private static void RejectCrossedLags(
         WrittenLiveChange change, IReadOnlyList<WrittenLiveChange> all, PipelineSpec pipeline)
     {
@@ -90,12 +91,14 @@ internal static class LiveChangeRules
             + Invariant($"'{LiveText.NameOf(LiveSetting.MaxSealingLag)}' ({max}); ")
             + "give this entry both, with the maximum at or above the minimum");
 
+        // The values that a node can have: those of this change, or else of any change so far or any node's start.
         IEnumerable<long> Possible(LiveSetting setting, Func<PipelineSpec, ulong> atStart)
         {
             if (written.Contains(setting)) return ValuesOf(change, setting);
-            return all.Where(other => other.At <= change.At + change.Over).SelectMany(other => ValuesOf(other, setting))
-                .Concat(pipeline.OfNodes.Select(switches => switches.Spec).Append(pipeline)
-                    .Select(spec => (long)atStart(spec)));
+            IEnumerable<long> changed = all.Where(other => other.At <= change.At + change.Over)
+                .SelectMany(other => ValuesOf(other, setting));
+            IEnumerable<PipelineSpec> startSpecs = pipeline.OfNodes.Select(switches => switches.Spec).Append(pipeline);
+            return changed.Concat(startSpecs.Select(spec => (long)atStart(spec)));
         }
     }
 

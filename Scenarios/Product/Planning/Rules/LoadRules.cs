@@ -3,7 +3,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Plan rules for load steps, and for loads that no run can bear.</summary>
+/// <summary>Plan rules for load steps, which change the transaction rate for a period, and for more receipts than blocks can hold.</summary>
 internal static class LoadRules
 {
     /// <summary>Rejects load steps in a compressed scenario, as a backlog grows and drains in real time.</summary>
@@ -13,6 +13,7 @@ internal static class LoadRules
         WrittenPipeline? stepped = scenario.Sets.Select(set => set.Pipeline ?? scenario.Pipeline)
             .FirstOrDefault(pipeline => pipeline?.Spec.Workload.Steps.Count > 0);
         if (stepped is null) return;
+        // An upgrade study sets its compression with a key of its own.
         string remedy = scenario.IsArmStudy ? "write 'time-compression: 1'" : "remove 'compressed'";
         throw stepped.At.Error(
             $"'steps' act on the protocol's clock and cannot be compressed; {remedy}, or remove 'steps'");

@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates plans that use <c>max-version</c>.</summary>
+/// <summary>Validates plans that use <c>max-version</c>, which stops a node whose image is too new for a block. Each version boundary then begins a range of allowed versions; the initial range covers the blocks below the first one.</summary>
 internal static class MaxVersionRules
 {
     /// <summary>
@@ -21,17 +21,20 @@ internal static class MaxVersionRules
                 + $"'max-version'{OtherStrategy.Or(plan, "hcu")}");
         }
 
-        if (plan.Spec.Images[0] is var first && first.Exceeds(initial))
+        Image first = plan.Spec.Images[0];
+        if (first.Exceeds(initial))
             throw At(MaxVersionFormat.Initial).Error($"the first image, '{first.Name}', defines the results below the "
                 + $"first boundary, but its version {first.Version} is above this maximum; write "
                 + $"{first.Version!.ToMaximum()} or higher");
         if (hcu.Learning == BeaconKnowledge.MemoryOnly)
             throw At(StrategyFormat.Knowledge).Error("a maximum version needs snapshots that carry the version beacon, "
                 + "or new nodes would take every block for one below the first boundary; remove 'knowledge'");
-        if (hcu.VerifierFlag is not null || hcu.Others?.Verification is { Last: > 0 })
-            throw At(hcu.VerifierFlag is null ? StrategyFormat.AlsoStop : StrategyFormat.StopHeight).Error(
+        bool hasStopHeight = hcu.VerifierFlag is not null;
+        bool verifiersStopLater = hcu.Others?.Verification is { Last: > 0 };
+        if (hasStopHeight || verifiersStopLater)
+            throw At(hasStopHeight ? StrategyFormat.StopHeight : StrategyFormat.AlsoStop).Error(
                 "under a maximum version, verification nodes stop at the boundary itself; remove "
-                + (hcu.VerifierFlag is null ? "'verification' from 'also-stop'" : "'verifiers' and 'stop-height'"));
+                + (hasStopHeight ? "'verifiers' and 'stop-height'" : "'verification' from 'also-stop'"));
 
         SourcePosition At(Field key) => text.Find(key)?.At ?? text.At;
     }
@@ -39,23 +42,32 @@ internal static class MaxVersionRules
     /// <summary>Warns if the maximum version lets an image with new rules execute blocks below its boundary.</summary>
     public static IEnumerable<Note> TooWide(PlannedRun run)
     {
+        // Under `specified`, the file states the correct rules, and they do not follow from the boundaries.
         if (run.Spec.Upgrade is not { Strategy.InitialRange: not null, Specified.Count: 0 } upgrade) yield break;
         foreach (VersionBoundary boundary in Boundaries(run))
         {
             VersionBoundary before = RangeBelow(run, boundary.Height)!.Value;
             if (ImageOf(upgrade, boundary) is not { } next || ImageOf(upgrade, before) is not { } old
                 || next.Exceeds(before) || !BehaviourRules.Differ(next.ForEveryBlock, old.ForEveryBlock)) continue;
-            string maximum = old.Version!.ToMaximum();
-            bool isPatch = !next.Version!.Exceeds(maximum);
-            string write = isPatch ? MaxVersionFormat.Exact : maximum;
-            string advice = !next.Version.Exceeds(old.Version.WithoutBuild().ToString()) ? "give it a higher version"
-                : (isPatch ? "patches are free under a major and minor version, so " : "") + (before.Height.Value > 0
-                    ? Invariant($"write 'max-version: {write}' in the boundary at height {before.Height.Value}")
-                    : isPatch && !boundary.HasExactMax() ? $"write 'max-version: {write}'"
-                    : $"write '{MaxVersionFormat.Initial.Key}: {write}'");
+            string advice = AdviseTighterMaximum(old.Version!, next.Version!, before, boundary);
             yield return new Note($"too wide {next.Name}", $"no maximum version keeps '{next.Name}' from the blocks "
                 + Invariant($"below height {boundary.Height.Value}, so nodes can still diverge on them; {advice}"));
         }
+    }
+
+    /// <summary>Says how to keep the new version from the blocks below its boundary.</summary>
+    private static string AdviseTighterMaximum(
+        SemanticVersion oldVersion, SemanticVersion newVersion, VersionBoundary before, VersionBoundary boundary)
+    {
+        if (!newVersion.Exceeds(oldVersion.WithoutBuild().ToString())) return "give it a higher version";
+        string majorAndMinor = oldVersion.ToMaximum();
+        bool isPatch = !newVersion.Exceeds(majorAndMinor);
+        string maximum = isPatch ? MaxVersionFormat.Exact : majorAndMinor;
+        string reason = isPatch ? "patches are free under a major and minor version, so " : "";
+        if (before.Height.Value > 0)
+            return Invariant($"{reason}write 'max-version: {maximum}' in the boundary at height {before.Height.Value}");
+        string key = isPatch && !boundary.HasExactMax() ? "max-version" : MaxVersionFormat.Initial.Key;
+        return $"{reason}write '{key}: {maximum}'";
     }
 
     /// <summary>

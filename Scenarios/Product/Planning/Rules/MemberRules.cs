@@ -92,6 +92,7 @@ internal static class MemberRules
         }
     }
 
+    /// <summary>Warns if any consensus node requires no approvals for a seal, from the start or after a live change.</summary>
     internal static IEnumerable<Note> NoApprovals(PlannedRun run)
     {
         int[] required = [.. run.Spec.AllRequiredApprovals];
@@ -107,6 +108,7 @@ internal static class MemberRules
     public static IEnumerable<Note> Ejections(PlannedRun run)
     {
         if (run.Spec is not { Protocol: { } protocol, Pipeline: { } pipeline }) yield break;
+        // Least computes the minimum from the role's number of members. It replaces {0} in Why.
         (Role Role, Func<int, int> Least, string Why)[] needs =
         [
             (Role.Consensus, all => (int)Quorum.ToCertify((ulong)all),
@@ -151,29 +153,33 @@ internal static class MemberRules
         foreach (SimTime since in begins)
         {
             int epoch = (int)run.Set.Epoch.EpochOf(PlannedLength.ViewAt(since, run.Set));
-            (int, ulong)[] members = [.. run.Spec.Nodes.Index().Where(node => node.Item.IsMemberIn(epoch))
+            (int Node, ulong Weight)[] members = [.. run.Spec.Nodes.Index().Where(node => node.Item.IsMemberIn(epoch))
                 .Select(node => (node.Index, node.Item.Weight))];
-            ulong total = members.Aggregate(0UL, (sum, member) => sum + member.Item2);
+            ulong total = members.Aggregate(0UL, (sum, member) => sum + member.Weight);
             NodeFault[] offline = [.. atNodes.Where(fault => fault.During.From <= since)];
             LinkFault[] cuts = [.. onLinks.Where(fault => fault.During.From <= since)];
             ulong reached = Voters(members, withholders).Max(voters => ConnectedWeight.Max(voters, offline, cuts));
             if (total == 0 || reached >= Quorum.ToCertify(total)) continue;
+            IEnumerable<Window> periods = offline.Select(fault => fault.During).Concat(cuts.Select(cut => cut.During));
             return [new Note("no quorum for good",
                 $"from {PlannedLength.Format(since)} to the end of the run at most "
                 + FormattableString.Invariant($"{100m * reached / total:0.#} % of the consensus weight can vote ")
                 + "together, and a QC needs more than two thirds: finalization halts; "
-                + (withholders.Length > 0
-                    ? "write fewer vote-withholders, or fewer nodes with faults"
-                    : offline.Select(fault => fault.During).Concat(cuts.Select(fault => fault.During))
-                        .Any(during => during.Until != SimTime.Never) ? EndSooner
-                    : $"write an end for the fault, as in 'during: {PlannedLength.Format(since)}.."
-                        + $"{PlannedLength.Format(since + SimDuration.FromSeconds(60))}', or fewer nodes"))];
+                + AdviseOnQuorum(hasWithholders: withholders.Length > 0, periods, since))];
         }
 
         return [];
     }
 
-    /// <summary>Whether a fault outlasts the run, which continues during an outage if it has a runbook.</summary>
+    private static string AdviseOnQuorum(bool hasWithholders, IEnumerable<Window> faultPeriods, SimTime since)
+    {
+        if (hasWithholders) return "write fewer vote-withholders, or fewer nodes with faults";
+        if (faultPeriods.Any(during => during.Until != SimTime.Never)) return EndSooner;
+        return $"write an end for the fault, as in 'during: {PlannedLength.Format(since)}.."
+            + $"{PlannedLength.Format(since + SimDuration.FromSeconds(60))}', or fewer nodes";
+    }
+
+    /// <summary>Whether a fault outlasts the run, including the time by which a runbook may extend the run.</summary>
     private static bool OutlastsRun(Window during, PlannedRun run) => during.Until == SimTime.Never
         || (during.Until >= run.Spec.Stop.Time && (run.Spec.Upgrade?.Runbook is null
             || during.Until - run.Spec.Stop.Time >= Upgrades.Runbook.LongestExtension));
@@ -183,11 +189,12 @@ internal static class MemberRules
     private static IEnumerable<(int Node, ulong Weight)[]> Voters((int Node, ulong Weight)[] members,
         ByzantineBehaviour[] withholders)
     {
+        const int honestLeader = -1;
+        IEnumerable<int> leaders = members.Select(member => member.Node).Where(Withholds).DefaultIfEmpty(honestLeader);
+        return leaders.Select(leader => Array.ConvertAll(
+            members, member => Withholds(member.Node) && member.Node != leader ? (member.Node, 0) : member));
+
         bool Withholds(int node) => withholders.Any(behaviour => behaviour.Nodes.Contains(node));
-        return members.Select(member => member.Node).Where(Withholds).DefaultIfEmpty(-1).Select(leader =>
-            Array.ConvertAll(members, member => Withholds(member.Node) && member.Node != leader
-                ? (member.Node, 0)
-                : member));
     }
 
     /// <summary>Warns if permanent crashes or pauses leave too few nodes to execute, verify and seal.</summary>
@@ -215,13 +222,15 @@ internal static class MemberRules
                     + advice)];
             }
 
+            // Emergency sealing needs no approvals.
             if (run.Spec.SwitchesOf(Role.Consensus).Any(ownPipeline => ownPipeline.HasEmergencySealing)) continue;
             int[] verifiers = MembersAt(run, Role.Verification, since);
             int offline = verifiers.Count(IsOffline);
             int required = run.Spec.AllRequiredApprovals.Min();
-            // The mean number of chunks per chunk that cannot get its approvals. It is compared with the run's views.
+            // Warn if at least one chunk is expected to lack approvals, assuming one chunk per remaining view.
             double chunks = 1 / FewerOnline(required, pipeline.Verification.PerChunk, offline, verifiers.Length);
-            if (chunks > (run.End - since).TotalSeconds / run.Set.Epoch.TargetView.TotalSeconds) continue;
+            double remainingViews = (run.End - since).TotalSeconds / run.Set.Epoch.TargetView.TotalSeconds;
+            if (chunks > remainingViews) continue;
             string which = chunks < 1 + 1e-9
                 ? "every chunk"
                 : FormattableString.Invariant($"one chunk in {chunks:0}");
@@ -238,18 +247,21 @@ internal static class MemberRules
     /// </summary>
     internal static IEnumerable<Note> NoCollections(PlannedRun run)
     {
-        NodeFault[] lasting = [.. run.Spec.NodeFaults.Where(fault => run.Spec.Pipeline is not null
-            && fault.Effect.KeepsAway && fault.During.From < run.End && fault.During.Until == SimTime.Never)];
-        return (from since in lasting.Select(fault => fault.During.From).Order()
-                let members = MembersAt(run, Role.Collection, since)
-                let offline = members.Where(node =>
-                    lasting.Any(fault => fault.During.From <= since && fault.Nodes.Contains(node))).ToArray()
-                where offline.Length > 0 && 3 * Weight(offline) >= Weight(members)
-                select new Note("too few to collect", $"from {PlannedLength.Format(since)} to the end of the run "
-                    + FormattableString.Invariant(
-                        $"{offline.Length} of {members.Length} collection nodes are offline: ")
-                    + "a cluster has no quorum, and collects no transactions; write an end for the fault, or fewer "
-                    + "nodes")).Take(1);
+        if (run.Spec.Pipeline is null) return [];
+        NodeFault[] lasting = [.. run.Spec.NodeFaults.Where(fault => fault.Effect.KeepsAway
+            && fault.During.From < run.End && fault.During.Until == SimTime.Never)];
+        foreach (SimTime since in lasting.Select(fault => fault.During.From).Order())
+        {
+            int[] members = MembersAt(run, Role.Collection, since);
+            int[] offline = [.. members.Where(node =>
+                lasting.Any(fault => fault.During.From <= since && fault.Nodes.Contains(node)))];
+            if (offline.Length == 0 || 3 * Weight(offline) < Weight(members)) continue;
+            return [new Note("too few to collect", $"from {PlannedLength.Format(since)} to the end of the run "
+                + FormattableString.Invariant($"{offline.Length} of {members.Length} collection nodes are offline: ")
+                + "a cluster has no quorum, and collects no transactions; write an end for the fault, or fewer nodes")];
+        }
+
+        return [];
 
         decimal Weight(int[] nodes) => nodes.Sum(node => (decimal)run.Spec.Nodes[node].Weight);
     }
@@ -259,7 +271,7 @@ internal static class MemberRules
         drawn > verifiers ? 0
             : MathNet.Numerics.Distributions.Hypergeometric.CDF(verifiers, verifiers - offline, drawn, required - 1);
 
-    /// <summary>The members of a role at a given time, assuming that views meet their target time.</summary>
+    /// <summary>The members of a role at a given time, assuming that views meet their target time. Twins, which duplicate a node's identity, do not count.</summary>
     internal static int[] MembersAt(PlannedRun run, Role role, SimTime at)
     {
         int epoch = (int)run.Set.Epoch.EpochOf(PlannedLength.ViewAt(at, run.Set));

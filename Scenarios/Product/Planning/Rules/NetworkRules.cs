@@ -4,17 +4,21 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
+/// <summary>Checks that the network model has a latency for all nodes, and can carry the consensus messages.</summary>
 internal static class NetworkRules
 {
-    /// <summary>Any two regions with nodes need a round-trip time. That includes joiners and twins.</summary>
+    /// <summary>Rejects a network in which two regions have nodes, in any epoch, but no round-trip time.</summary>
     public static void Unmeasured(ResolvedScenario resolved)
     {
         (Scenario scenario, NetworkSpec network) = (resolved.Scenario, resolved.Scenario.Network);
-        if (network.UnmeasuredAmong(resolved.Nodes).ToArray() is not [var (number, other), .. var rest]) return;
-        throw scenario.RegionsAt[other].Error(
-            $"the round-trip time between '{network.Regions[number]}' and '{network.Regions[other]}' is missing in "
-            + $"both directions, and {NodeIn(number)} and {NodeIn(other)} are there; add it"
-            + (rest.Length > 0 ? $" and those of {Words.Count(rest.Length, "more pair")}" : "")
+        (int, int)[] unmeasuredPairs = [.. network.UnmeasuredAmong(resolved.Nodes)];
+        if (unmeasuredPairs.Length == 0) return;
+        (int first, int second) = unmeasuredPairs[0];
+        int morePairs = unmeasuredPairs.Length - 1;
+        throw scenario.RegionsAt[second].Error(
+            $"the round-trip time between '{network.Regions[first]}' and '{network.Regions[second]}' is missing in "
+            + $"both directions, and {NodeIn(first)} and {NodeIn(second)} are there; add it"
+            + (morePairs > 0 ? $" and those of {Words.Count(morePairs, "more pair")}" : "")
             + ", or place the nodes elsewhere");
 
         string NodeIn(int region) => resolved.Nodes.First(node => node.Region == region).Name;

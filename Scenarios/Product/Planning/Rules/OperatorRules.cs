@@ -7,9 +7,13 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates operator actions other than rollouts, and their durations.</summary>
+/// <summary>Validates what operators do besides rollouts: their general settings, one-off actions (acts), restores from backups, and recoveries. It also warns if they are too slow for the run's length.</summary>
+/// <remarks>A plan holds each entry twice, at the same index: as written (<c>Text</c>), with the positions for errors, and with its nodes resolved (<c>Spec</c>).</remarks>
 internal static class OperatorRules
 {
+    /// <summary>The random draw that selects a distribution's median: the middle of the 64-bit range.</summary>
+    private const ulong MedianDraw = 1UL << 63;
+
     /// <summary>Rejects <c>operators</c> settings that apply to no node, migration, release or recovery.</summary>
     public static void Habits(PlannedUpgrade plan)
     {
@@ -23,8 +27,9 @@ internal static class OperatorRules
             && plan.Spec.Images.All(image => image.Schema == plan.Spec.Images[0].Schema))
             throw migration.Error("all images have the same 'schema', so no database is ever migrated; write "
                 + "'schema: 1' for the new image, or remove this");
-        if (plan.Text.WrittenOperator.AsleepAt is { } asleep && plan.Text.Releases.Count == 0
-            && plan.Spec is { Recoveries: [], Runbook: null, Strategy: { Spork: null, InitialRange: null } })
+        bool needsNoReaction = plan.Text.Releases.Count == 0
+            && plan.Spec is { Recoveries: [], Runbook: null, Strategy: { Spork: null, InitialRange: null } };
+        if (plan.Text.WrittenOperator.AsleepAt is { } asleep && needsNoReaction)
             throw asleep.Error("'asleep' only delays releases and recoveries, and there are none; write "
                 + (plan.OutdatedFrom is null ? "a list under" : "'releases' or a list under")
                 + " 'recovery', or remove this");
@@ -40,6 +45,7 @@ internal static class OperatorRules
             if (act is OperatorAct.Restore restore) ValidateRestore(plan, text, restore);
             if (act is OperatorAct.CopyDisk clone) RejectInvalidCopy(plan, text, clone);
             if (act is OperatorAct.ForgetMigration forget) RejectNothingToForget(plan, text, forget);
+            // Randomly selected nodes are checked later, for each seed.
             if (!plan.IsSettled(text.Nodes)) continue;
             for (int j = 0; j < i; j++)
             {
@@ -75,8 +81,8 @@ internal static class OperatorRules
                 + "add some, or remove 'restores'");
         foreach (YamlScalar name in text.Nodes?.Names ?? [])
         {
-            if (plan.Nodes[new NameIndex([.. plan.Nodes.Select(node => node.Name)]).IndexOf(name.Text)].Role
-                is Role.Consensus or Role.Collection)
+            int node = new NameIndex([.. plan.Nodes.Select(spec => spec.Name)]).IndexOf(name.Text);
+            if (plan.Nodes[node].Role is Role.Consensus or Role.Collection)
                 throw name.At.Error(
                     $"{name.Text} could equivocate after a restore; choose execution, verification or access nodes");
         }
@@ -113,6 +119,7 @@ internal static class OperatorRules
     /// <summary>A disk can be cloned only if it exists and holds no node-specific data.</summary>
     private static void RejectInvalidCopy(PlannedUpgrade plan, WrittenAct entry, OperatorAct.CopyDisk clone)
     {
+        // If the epochs' members are random, late joiners are allowed, so that an unlucky seed cannot invalidate the plan.
         NodeSpec from = plan.Nodes[clone.From];
         foreach (int index in clone.Nodes.Members)
         {
@@ -146,6 +153,7 @@ internal static class OperatorRules
     /// </remarks>
     public static void AbsentNodes(PlannedUpgrade plan)
     {
+        // With random members, an unlucky seed must not invalidate the plan.
         if (plan.HasDrawnMembers) return;
         foreach ((WrittenAct text, OperatorAct act) in plan.Text.Acts.Zip(plan.Spec.Acts))
         {
@@ -234,7 +242,7 @@ internal static class OperatorRules
     {
         if (run.Spec is not { Upgrade: { } upgrade, Pipeline: not null }) return [];
         Quantiles load = run.Spec.LoadTimes.MaxBy(Typical)!;
-        SimDuration down = Typical(upgrade.Operators.DowntimeOf(Role.Execution)) + upgrade.StartUpAt(1UL << 63);
+        SimDuration down = Typical(upgrade.Operators.DowntimeOf(Role.Execution)) + upgrade.StartUpAt(MedianDraw);
         if (RoleDowntime.Find(Role.Execution, upgrade.Operators.Migrations) is { } migration)
             down += Typical(migration);
         SimTime first = FirstRestart(run.Spec, upgrade);
@@ -246,6 +254,7 @@ internal static class OperatorRules
             + "service'")];
     }
 
+    /// <summary>The earliest time at which an execution node may restart. Random crashes and outages can come at once.</summary>
     private static SimTime FirstRestart(RunSpec spec, UpgradeSpec upgrade)
     {
         if (upgrade.Operators.Crashes.Any(rate => rate.Role == Role.Execution)
@@ -270,16 +279,20 @@ internal static class OperatorRules
         SimDuration perNode = Typical(upgrade.Operators.SwapDelay) + Typical(upgrade.Operators.Downtime);
         bool reloads = run.Spec.Pipeline is not null
             && upgrade.Recoveries.SelectMany(plan => plan.Steps).Any(step => step.What is Remedy.RollBack);
-        SimDuration load = reloads ? run.Spec.LongestLoad(1UL << 63, StateReload.RollBack) : SimDuration.Zero;
+        SimDuration load = reloads ? run.Spec.LongestLoad(MedianDraw, StateReload.RollBack) : SimDuration.Zero;
         SimDuration shortest = upgrade.Recoveries.Min(plan =>
-            (plan.When == Alarm.NodeFailure ? SimDuration.Zero : plan.For) + Typical(plan.Diagnosis)
-            + plan.Steps.Max(step => step.What is Remedy.RollBack ? step.After + load : step.After) + perNode);
-        return SimTime.Zero + shortest < run.End ? [] : [new Note("recovery after the end",
+        {
+            SimDuration untilAlert = plan.When == Alarm.NodeFailure ? SimDuration.Zero : plan.For;
+            SimDuration steps = plan.Steps.Max(step => step.What is Remedy.RollBack ? step.After + load : step.After);
+            return untilAlert + Typical(plan.Diagnosis) + steps + perNode;
+        });
+        if (SimTime.Zero + shortest < run.End) return [];
+        bool fasterPlanFits = SimTime.Zero + perNode + load < run.End;
+        return [new Note("recovery after the end",
             $"operators typically resolve an incident after {GoDuration.Format(shortest)}, but the run ends at "
             + $"{PlannedLength.Format(run.End)}; write a longer 'duration'"
-            + (SimTime.Zero + perNode + load < run.End ? ", or shorter times under 'recovery'" : ""))];
+            + (fasterPlanFits ? ", or shorter times under 'recovery'" : ""))];
     }
 
-    /// <summary>The median of a duration distribution.</summary>
-    public static SimDuration Typical(Quantiles time) => new(time.Value(1UL << 63));
+    public static SimDuration Typical(Quantiles time) => new(time.Value(MedianDraw));
 }

@@ -14,11 +14,13 @@ internal static class OtherStrategy
         bool hasBoundary = plan.Governance.Any(act => act.Call is ContractCall.SetBoundary);
         bool hasExecutionVersion =
             plan.Governance.Any(act => act.Call is ContractCall.Emit { Event: ServiceEvent.ExecutionVersionUpgrade });
+        // Each of these actions requires its strategy, and the strategy requires the action.
         if (hasBoundary != (name is "hcu") || hasExecutionVersion != (name is "component-versions")) return false;
         bool needsActivation = name is "protocol-version" || plan.Text.Releases.Count > 0;
         return !needsActivation || plan.Governance.Any(act => act.NewSoftwareFrom is not null);
     }
 
+    /// <summary>Whether the strategy supports each behaviour's condition key, such as <c>from-height</c>. A strategy without such a key allows only one behaviour per image.</summary>
     private static bool FitsImages(PlannedUpgrade plan, string name)
     {
         StrategyKind kind = StrategyFormat.Kinds.Single(strategyKind => strategyKind.Name == name);

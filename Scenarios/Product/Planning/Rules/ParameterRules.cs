@@ -20,10 +20,13 @@ internal static class ParameterRules
     public static void NoStart((Scenario Scenario, ParameterSet Set) effective)
     {
         (Scenario scenario, Parameters ofSet) = (effective.Scenario, effective.Set.Parameters);
+        // Merging throws for refused parameters, so its results are not needed.
         foreach (Parameters parameters in SettingParameters.OfImages(scenario.Upgrade, ofSet).Prepend(ofSet))
             _ = SettingParameters.OfGovernance(scenario.Protocol, parameters);
-        if (scenario.Protocol is null && scenario.Upgrade?.ImageTexts.Select(image => image.Parameters)
-            .FirstOrDefault(text => text?.Over(ofSet).Rules?.Activation is not null) is { } waiting)
+        if (scenario.Protocol is not null) return;
+        WrittenParameter? waiting = scenario.Upgrade?.ImageTexts.Select(image => image.Parameters)
+            .FirstOrDefault(text => text?.Over(ofSet).Rules?.Activation is not null);
+        if (waiting is not null)
             throw waiting.At.Error($"'{RulesFormat.From.Key}' needs a protocol state; add a 'protocol' section");
     }
 
@@ -88,7 +91,8 @@ internal static class ParameterRules
     {
         SimDuration fit = RoundedUp(set.Epoch.TargetView + RoomToSlowDown);
         if (fit >= longest) return AdviseLongerTimeout(set, "cruise-ctl-max-view-duration", longest);
-        string timeout = set.Parameters.Pacemaker.MinTimeout >= fit + RoomToArrive ? ", which fits"
+        string timeout = set.Parameters.Pacemaker.MinTimeout >= fit + RoomToArrive
+            ? ", which fits"
             : $" and 'hotstuff-min-timeout: {Text(fit + RoomToArrive)}' or more, which fit";
         return $"'cruise-ctl-max-view-duration: {Text(fit)}'{timeout} the target view time of "
             + Text(set.Epoch.TargetView);
@@ -130,9 +134,9 @@ internal static class ParameterRules
 internal static class SettingParameters
 {
     /// <summary>The parameters by image index; empty if no image sets any.</summary>
-    public static IReadOnlyList<Parameters> OfImages(WrittenUpgrade? upgrade, Parameters ofSet) =>
+    public static IReadOnlyList<Parameters> OfImages(WrittenUpgrade? upgrade, Parameters setParameters) =>
         upgrade?.ImageTexts.Any(image => image.Parameters is not null) == true
-            ? [.. upgrade.ImageTexts.Select(image => Over(ofSet, image.Parameters))]
+            ? [.. upgrade.ImageTexts.Select(image => Over(setParameters, image.Parameters))]
             : [];
 
     /// <summary>The consensus parameters after each governance action that changes them, listed in file order. Changes

@@ -2,10 +2,10 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks that users' procedures can carry out their rollouts.</summary>
+/// <summary>Checks that a procedure, which is a user's C# code for a rollout, can run in its scenario.</summary>
 internal static class ProcedureRules
 {
-    /// <summary>A procedure needs real time, a run that can be extended, and nodes that no drain upgrades.</summary>
+    /// <summary>Rejects a procedure beside a drain, in a run whose length is not a time, or in compressed time.</summary>
     public static void Room(PlannedUpgrade plan)
     {
         foreach (WrittenRollout rollout in plan.Text.Rollouts)
@@ -15,7 +15,9 @@ internal static class ProcedureRules
                 throw at.Error("a procedure and a drain cannot share an upgrade; write 'drain: none'");
             if (plan.Scenario.Sets.Any(set => set.Timeline.Stop.Time == SimTime.Never))
                 throw at.Error("a run continues while a procedure acts, so 'duration' must be a time");
-            if (plan.Scenario.Compression is not null && (plan.Text.RealTime is null || rollout.Plan.NotBefore is null))
+            // A compressed scenario can keep real time around a height, which suits a rollout that waits for a height.
+            bool isInRealTime = plan.Text.RealTime is not null && rollout.Plan.NotBefore is not null;
+            if (plan.Scenario.Compression is not null && !isInRealTime)
                 throw at.Error("a procedure runs in real time, but this scenario is compressed; remove 'compressed'");
         }
     }

@@ -7,7 +7,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates the <c>protocol</c> section and whether the DKGs can complete.</summary>
+/// <summary>Validates the <c>protocol</c> section, and checks that each epoch's DKG (distributed key generation) can complete.</summary>
 internal static class ProtocolRules
 {
     private const ulong Phases = 3;
@@ -29,6 +29,7 @@ internal static class ProtocolRules
             throw ready.At.Error("this strategy needs a protocol section: readiness is tracked in the protocol state");
         if (scenario.Upgrade is { Strategy.Awaits: not AwaitedEvent.Nothing } upgrade)
             throw upgrade.At.Error("this strategy needs a protocol section: it waits for a service event");
+        // These sets share their network, so the first stands for all.
         if (scenario.Sets[0].Epoch.State is { IsFallback: true, At: var state })
             throw state.Error("epoch fallback mode needs a protocol section: without one, the epochs are fixed");
     }
@@ -46,6 +47,7 @@ internal static class ProtocolRules
             if (set.Epoch.Views <= needed)
                 throw protocol.At.Error("the staking phase, three DKG phases and the safety threshold take "
                     + FormattableString.Invariant($"{needed} views; an epoch must have more, ")
+                    // A grid generates the names of its sets.
                     + (scenario.Grid is null ? $"and that of {set.Name}" : "and this one")
                     + FormattableString.Invariant($" has {set.Epoch.Views}"));
         }
@@ -89,7 +91,8 @@ internal static class ProtocolRules
         if (run.Spec.Protocol is not { } protocol) return [];
         decimal view = run.Set.Epoch.TargetViewTime * SimDuration.NanosecondsPerSecond;
         var phase = new SimDuration((long)(view * protocol.DkgPhaseViews));
-        return phase >= ShortestPhase ? [] : [new Note("phases too short",
+        if (phase >= ShortestPhase) return [];
+        return [new Note("phases too short",
             $"each DKG phase lasts {GoDuration.Format(phase)} at the target view time; below "
             + $"{GoDuration.Format(ShortestPhase)}, DKG messages may not reach the chain in time, and the network "
             + "may enter epoch fallback mode; write 'dkg-phase-views: "
@@ -116,6 +119,7 @@ internal static class ProtocolRules
     /// </remarks>
     private static Note? RestartsIn(PlannedRun run, ProtocolSpec protocol, int epoch)
     {
+        // A run that begins in epoch fallback mode, or with the next epoch committed, has no DKG in epoch 0.
         if (epoch == 0 && (protocol.BeginsInFallback || protocol.BeginsCommitted)) return null;
         ulong first = run.Set.Epoch.FirstViewOf((ulong)epoch) + protocol.StakingViewsOf(epoch);
         Window dkg = new(PlannedLength.TimeOf(first, run.Set),
@@ -160,9 +164,10 @@ internal static class ProtocolRules
             {
                 foreach (RolloutStep step in plan.Wave(wave))
                 {
-                    yield return (step.Node, upgrade.Late is { } late && late.Nodes.Contains(step.Node)
-                        ? SimTime.Max(begin + step.After, PlannedWindow.ReturnOf(late, run))
-                        : begin + step.After);
+                    SimTime restart = begin + step.After;
+                    if (upgrade.Late is { } late && late.Nodes.Contains(step.Node))
+                        restart = SimTime.Max(restart, PlannedWindow.ReturnOf(late, run));
+                    yield return (step.Node, restart);
                 }
 
                 begin += plan.LengthOf(wave) + plan.SoakOf(wave);

@@ -12,7 +12,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>The runs of a scenario under all its conditions and model variants, those of the base case first.</summary>
 internal sealed record RunsOfVariants(PlannedRun[] Runs);
 
-/// <summary>Checks that a scenario's runs can measure what the scenario asks for.</summary>
+/// <summary>Checks that a scenario's runs can measure what the scenario asks for: its primary metrics (<c>decides</c>), and its bounds, which are limits and expectations.</summary>
+/// <remarks>A variant is a copy of the scenario under a condition, or under another model assumption. <c>challenge</c> lists the variants that test whether the verdict holds.</remarks>
 internal static class QuestionRules
 {
     private const string OtherMetric = "name another metric";
@@ -35,6 +36,7 @@ internal static class QuestionRules
     {
         foreach (WrittenSelector selector in (scenario.Grid?.Text.Cases ?? []).Select(layer => layer.Nodes)
             .OfType<WrittenSelector>())
+            // Throws for unknown nodes.
             NodeSelection.NamesOf(selector, scenario);
     }
 
@@ -50,17 +52,18 @@ internal static class QuestionRules
         if (!scenario.IsArmStudy || !scenario.ComparesSets || !scenario.MeasuresDowntime)
             throw at.Error($"'chance' weights the '{downtime.Name}' of an 'upgrade-study' with 'recovery: runbook' and "
                 + "without 'rare-cause'; write such a study, or remove 'chance'");
-        foreach (Expectation expected in
-            scenario.Expectations.Where(expectation => expectation.Metric.Equals(downtime.Name, Ordinal)))
+        if (scenario.Expectations.FirstOrDefault(entry => entry.Metric.Equals(downtime.Name, Ordinal)) is { } expected)
             throw expected.At.Error($"with a 'chance', '{downtime.Name}' is a sum over several runs, and 'expect' "
                 + "tests single runs; write it under 'limits', or expect 'sealing-lost'");
-        foreach (WrittenLimit limit in scenario.Limits.Where(writtenLimit => writtenLimit.Limit.Metric == downtime
-            && writtenLimit.AsSetLimit.In.Count > 0
-            && scenario.Chances.All.Any(entry => writtenLimit.AsSetLimit.HoldsIn(entry.Condition))))
-            throw limit.At.Error($"'{downtime.Name}' includes every condition with a 'chance'; remove 'in'");
+        foreach (WrittenLimit limit in scenario.Limits.Where(entry => entry.Limit.Metric == downtime))
+        {
+            SetLimit bound = limit.AsSetLimit;
+            if (bound.In.Count > 0 && scenario.Chances.All.Any(chance => bound.HoldsIn(chance.Condition)))
+                throw limit.At.Error($"'{downtime.Name}' includes every condition with a 'chance'; remove 'in'");
+        }
     }
 
-    /// <summary>A primary metric ranks the sets under the conditions that measure it, so one of them must.</summary>
+    /// <summary>Rejects a primary metric that neither the base case nor any condition can measure. Without conditions, every variant must measure it; with them, the variants of a challenge and its base case must.</summary>
     public static void PrimaryMetrics(RunsOfVariants all)
     {
         Scenario scenario = all.Runs[0].Scenario;
@@ -68,7 +71,7 @@ internal static class QuestionRules
         {
             MetricDefinition metric = MetricCatalogue.Named(decides.Text);
             bool isInCondition = all.Runs.Any(run => MetricCatalogue.Lacking(metric, run.Spec) is null
-                && (run.Scenario.Variant is not { } name || scenario.Conditions.Contains(name)));
+                && IsBaseCaseOrCondition(run.Scenario.Variant));
             foreach (var variant in all.Runs.GroupBy(run => run.Scenario.Variant))
             {
                 bool isChallenged = variant.Key is null ? scenario.Challenge.Count > 0
@@ -79,6 +82,8 @@ internal static class QuestionRules
                     RejectUnmeasured(decides.At, metric, [.. variant], OnlyBaseCase("'challenge'"));
             }
         }
+
+        bool IsBaseCaseOrCondition(string? variant) => variant is null || scenario.Conditions.Contains(variant);
     }
 
     /// <summary>Refuses a command that varies only the base case, if that lacks a primary metric.</summary>
@@ -95,27 +100,26 @@ internal static class QuestionRules
     private static string OnlyBaseCase(string what) =>
         $"{what} tests only the base case, so move what it requires to the scenario, or use 'flowsim robustness'";
 
-    /// <summary>Every other requested metric must be measurable in some run.</summary>
-    /// <remarks>
-    /// All given runs are under the same condition. A bound needs its metric only under the conditions where it
-    /// applies.
-    /// </remarks>
+    /// <summary>Rejects a metric that no run can measure, if a limit, an expectation, a map's outcome or a grid's scoreboard uses it.</summary>
+    /// <remarks>All given runs are under the same condition. A bound needs its metric only under the conditions where it applies.</remarks>
     public static void Metrics(PlannedRun[] runs)
     {
         Scenario scenario = runs[0].Scenario;
+        string limitAdvice = scenario.Conditions.Count == 0
+            ? OtherMetric
+            : $"list under 'in' only the conditions where it can, or {OtherMetric}";
         foreach (WrittenLimit limit in scenario.Limits.Where(limit => limit.AsSetLimit.HoldsIn(scenario.Condition)))
-            RejectUnmeasured(limit.At, limit.Limit.Metric, JudgedBy(limit.AsSetLimit), scenario.Conditions.Count == 0
-                ? OtherMetric
-                : $"list under 'in' only the conditions where it can, or {OtherMetric}");
+            RejectUnmeasured(limit.At, limit.Limit.Metric, JudgedBy(limit.AsSetLimit), limitAdvice);
         // An assumption that removes a metric leaves its expectation unknown, and must not stop a sensitivity analysis.
         // Nor does a condition make the file invalid, unless the expectation names it.
-        IEnumerable<Expectation> expectations = scenario.Origin.Alternatives.Any() ? []
-            : scenario.Expectations.Where(expected => expected.HasConditions
-                || scenario.Condition is VariantComparison.BaseCase);
-        foreach (Expectation expected in
-            expectations.Where(expectation => expectation.AsSetLimit.HoldsIn(scenario.Condition)))
+        bool variesAssumption = scenario.Origin.Alternatives.Any();
+        bool isBaseCase = scenario.Condition is VariantComparison.BaseCase;
+        IEnumerable<Expectation> expectations = scenario.Expectations.Where(expected => !variesAssumption
+            && (expected.HasConditions || isBaseCase) && expected.AsSetLimit.HoldsIn(scenario.Condition));
+        foreach (Expectation expected in expectations)
         {
             RejectUnpaired(expected, scenario);
+            // Files of format 1 accepted such expectations, and must still open.
             if (ScenarioMigration.MayExpectAnything(scenario)) continue;
             RejectUnmeasured(expected.At, expected.Limit.Metric, JudgedBy(expected.AsSetLimit));
             if (expected.Than is { } than) RejectUnmeasured(expected.At, expected.Limit.Metric, RunsOf(than));
@@ -133,6 +137,7 @@ internal static class QuestionRules
                 [.. runs.Where(run => cells.Any(cell => Matches(run, cell)))]);
         }
 
+        // A bound has pairs if it names a line of a sweep, which consists of several sets.
         PlannedRun[] JudgedBy(SetLimit bound) =>
             bound.Pairs is null ? RunsOf(bound.Set) : [.. runs.Where(run => bound.AppliesTo(run.Set.Name))];
 
@@ -176,7 +181,7 @@ internal static class QuestionRules
                 + FormattableString.Invariant($"write 'seeds: 1..{seed}' for {seed} runs, or [{seed}] for one"));
     }
 
-    /// <summary>Warns of each condition or assumption that does not reach a set.</summary>
+    /// <summary>Warns of each condition or assumption that has no effect on a set, as the set overrides the same keys.</summary>
     public static IEnumerable<Note> Cancelled(Scenario scenario) => scenario.Cancelled
         .Select(cancelled => cancelled with
         {

@@ -9,6 +9,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Checks that enough execution nodes work while others load a restored state.</summary>
 internal static class RestoreRules
 {
+    /// <summary>The random draw that selects a distribution's median: the middle of the 64-bit range.</summary>
     private const ulong MedianDraw = 1UL << 63;
 
     /// <summary>Random restores get a warning if at least this share of runs would stall.</summary>
@@ -19,10 +20,11 @@ internal static class RestoreRules
     /// <summary>Warns if restored, copied or lost disks leave fewer execution nodes than a seal needs.</summary>
     public static IEnumerable<Note> TooFewExecutors(PlannedRun run)
     {
+        // In runs stored by old releases, a restored node did not load its state.
         if (OldPlanning.RestoresWithoutLoading || run.Spec.Pipeline is not { Sealing.RequiredExecutors: var needed })
             return [];
-        return (DescribeScriptedStall(run, needed) ?? DescribeRandomStall(run, needed)) is { } text
-            ? [new Note("restored nodes", text)] : [];
+        string? stall = DescribeScriptedStall(run, needed) ?? DescribeRandomStall(run, needed);
+        return stall is null ? [] : [new Note("restored nodes", stall)];
     }
 
     private static string? DescribeScriptedStall(PlannedRun run, int needed)
@@ -86,10 +88,12 @@ internal static class RestoreRules
     {
         const int Steps = 20;
         double growth = Math.Min(offline, period);
-        double stalls = (growth * Enumerable.Range(0, Steps).Average(step => RateAt(growth * (step + 0.5) / Steps)))
-            + ((period - growth) * RateAt(offline));
+        // Integrate the rate by the midpoint rule while it grows. Afterwards it is constant.
+        double meanGrowingRate = Enumerable.Range(0, Steps).Average(step => RateAt(growth * (step + 0.5) / Steps));
+        double stalls = (growth * meanGrowingRate) + ((period - growth) * RateAt(offline));
         return 1 - Math.Exp(-stalls);
 
+        // The working nodes' rate of restores, times the chance that exactly the spare ones are offline, given no stall.
         double RateAt(double time)
         {
             double share = 1 - Math.Exp(-time), liveChance = Binomial.CDF(share, nodes, spare);
@@ -101,7 +105,7 @@ internal static class RestoreRules
     private static SimDuration Downtime(RunSpec spec) =>
         OperatorRules.Typical(spec.Upgrade!.Operators.DowntimeOf(Role.Execution));
 
-    /// <summary>The loading time, which time compression has not shortened.</summary>
+    /// <summary>The median time to load a state in real time. It is that of a rollback, which compression does not shorten.</summary>
     private static SimDuration RealLoad(PlannedRun run) => run.Spec.LongestLoad(MedianDraw, StateReload.RollBack);
 
     private static string LoadText(PlannedRun run) => StudyText.Interval(StudySchedule.Seconds(RealLoad(run)));

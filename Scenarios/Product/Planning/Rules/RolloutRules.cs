@@ -5,7 +5,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates releases and rollouts.</summary>
+/// <summary>Validates releases, which offer an image to nodes that exit as outdated, and rollouts, which install one in waves.</summary>
+/// <remarks>A plan holds each entry twice, at the same index: as written (<c>Text</c>), and with its nodes resolved (<c>Spec</c>). The rules run once without a seed, and again for each seed if nodes are selected at random. A selector is settled once its nodes are known.</remarks>
 internal static class RolloutRules
 {
     /// <summary>Rejects releases that are out of order, or that no node can ever need.</summary>
@@ -69,6 +70,7 @@ internal static class RolloutRules
     {
         foreach ((WrittenRollout text, Rollout rollout) in plan.Text.Rollouts.Zip(plan.Spec.Rollouts))
         {
+            // Check a fixed selector only without a seed, and a random one only with a seed.
             if (plan.IsDue(text.Nodes)) RejectEmptyWave(text, rollout, plan);
         }
     }
@@ -76,12 +78,13 @@ internal static class RolloutRules
     private static void RejectEmptyWave(WrittenRollout text, Rollout rollout, PlannedUpgrade plan)
     {
         if (rollout.Waves.Count == 0) return;
-        RolloutPlan everybody = new(
-            new Rollout(rollout.Image, rollout.Nodes, rollout.From)
-            {
-                IsByOperator = rollout.IsByOperator,
-                Waves = rollout.Waves,
-            }, plan.Spec, plan.Nodes, new KeyedRandom(0));
+        // Only who is in which wave matters, so leave out the rollout's timing and its random omissions.
+        Rollout wavesOnly = new(rollout.Image, rollout.Nodes, rollout.From)
+        {
+            IsByOperator = rollout.IsByOperator,
+            Waves = rollout.Waves,
+        };
+        RolloutPlan everybody = new(wavesOnly, plan.Spec, plan.Nodes, new KeyedRandom(0));
         for (int wave = 0; wave < everybody.Waves; wave++)
         {
             string? problem = FindProblem(rollout.Waves[wave], rollout, plan.Nodes)
@@ -109,16 +112,19 @@ internal static class RolloutRules
         if (rollout.Waves[wave] is not Wave.Share)
             return $"no {string.Join(" or ", roles.Select(role => NodesFormat.NameOf(role.Key)))} node is left for "
                 + "this wave, as earlier waves include them all; remove it";
-        decimal due = rollout.Waves.Take(wave + 1).Sum(candidate => candidate.RaisePerMillion) / 10_000m;
-        int CountUnits(IEnumerable<NodeSpec> role) =>
-            role.DistinctBy(node => rollout.IsByOperator ? node.Operator : node.Name).Count();
+        const decimal perMillionInPercent = 10_000m;
+        decimal due = rollout.Waves.Take(wave + 1).Sum(candidate => candidate.RaisePerMillion) / perMillionInPercent;
         IGrouping<Role, NodeSpec> largest = roles.MaxBy(CountUnits)!;
+        string unit = rollout.IsByOperator ? "operators of " : "";
+        string remark = roles.Length > 1 ? ", the largest role here," : "";
         string of = FormattableString.Invariant(
-            $"{CountUnits(largest)} {(rollout.IsByOperator ? "operators of " : "")}")
-            + $"{NodesFormat.NameOf(largest.Key)} nodes{(roles.Length > 1 ? ", the largest role here," : "")}";
+            $"{CountUnits(largest)} {unit}{NodesFormat.NameOf(largest.Key)} nodes{remark}");
         return FormattableString.Invariant($"this share adds no node: {due:0.####}% of the {of} rounds to ")
             + (wave == 0 ? "none" : "no more than the earlier waves include")
             + "; write a larger share or 'canaries: 1', or remove it";
+
+        int CountUnits(IEnumerable<NodeSpec> role) =>
+            role.DistinctBy(node => rollout.IsByOperator ? node.Operator : node.Name).Count();
     }
 
     /// <summary>Two rollouts that begin together must not give one node different images. Otherwise the later one ends
@@ -150,8 +156,7 @@ internal static class RolloutRules
         }
     }
 
-    /// <summary>Whether two rollouts overlap in time with different images, so that they draw different nodes.
-    /// </summary>
+    /// <summary>Whether two rollouts overlap in time with different images. Their random selectors must then draw different nodes.</summary>
     /// <remarks>Only certain overlaps count: a rollout paced by operator habits has no fixed end, and downtimes delay
     /// the end of waves.</remarks>
     public static bool Collide(Rollout rollout, Rollout other) =>
@@ -175,9 +180,9 @@ internal static class RolloutRules
         {
             WrittenInitial entry = plan.Text.Initial[i];
             NodeSet who = plan.Starters[i];
-            AssignImage(has, who, ImageName.IndexOf(entry.Image, plan.Spec.Images),
-                plan.IsSettled(entry.Nodes) && entry.ChancePerMillion is null, entry.Image, "start with",
-                "remove this entry, or select other nodes");
+            bool isCertain = plan.IsSettled(entry.Nodes) && entry.ChancePerMillion is null;
+            AssignImage(has, who, ImageName.IndexOf(entry.Image, plan.Spec.Images), isCertain, entry.Image,
+                verb: "start with", advice: "remove this entry, or select other nodes");
             if (plan.IsSettled(entry.Nodes)) RejectReplaced(plan, i, who);
         }
 
@@ -191,6 +196,7 @@ internal static class RolloutRules
     {
         List<(SimTime, Action<int?[]>)> events = [];
         foreach (OperatorAct act in plan.Spec.Acts) events.Add((act.At, has => MarkUnknown(has, act.Nodes)));
+        // Any node may get a release, once there is one and nodes exit as outdated.
         if (plan is { OutdatedFrom: { } from, Spec.Releases: [{ At: var at }, ..] })
             events.Add((SimTime.Max(from, at), has => Array.Fill(has, null)));
         for (int i = 0; i < plan.Spec.Rollouts.Count; i++)
@@ -198,12 +204,13 @@ internal static class RolloutRules
             (WrittenRollout text, Rollout rollout) = (plan.Text.Rollouts[i], plan.Spec.Rollouts[i]);
             bool isCertain = plan.IsSettled(text.Nodes) && IsCertain(rollout);
             events.Add((rollout.From, has => AssignImage(has, rollout.Nodes, rollout.Image, isCertain, text.Image,
-                "have", "there is nothing to roll out")));
+                verb: "have", advice: "there is nothing to roll out")));
         }
 
         return events;
     }
 
+    /// <summary>Records the nodes' new image, or null if they are not certain to get it. Throws if all have it already.</summary>
     private static void AssignImage(int?[] has, NodeSet who, int image, bool isCertain, YamlScalar name, string verb,
         string advice)
     {
@@ -218,6 +225,7 @@ internal static class RolloutRules
         if (isIdle) throw name.At.Error($"all these nodes already {verb} image '{name.Text}'; {advice}");
     }
 
+    /// <summary>Rejects an entry of <c>initial</c> if later entries give all its nodes another image.</summary>
     private static void RejectReplaced(PlannedUpgrade plan, int entry, NodeSet who)
     {
         HashSet<int> left = [.. who.Members.ToArray()];

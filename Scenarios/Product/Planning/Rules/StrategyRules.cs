@@ -67,13 +67,14 @@ internal static class StrategyRules
     {
         if (run.Spec.Upgrade is not { Strategy.Spork: { } spork } upgrade) return [];
         SimTime back = spork.At + spork.Preparation + OperatorRules.Typical(upgrade.Operators.SwapDelay);
-        return back < run.End ? [] : [new Note("spork after the end",
+        if (back < run.End) return [];
+        return [new Note("spork after the end",
             $"the spork stops all nodes at {PlannedLength.Format(spork.At)} and they are typically back at "
             + $"{PlannedLength.Format(back)}, but the run ends at {PlannedLength.Format(run.End)}; write a longer "
             + "'duration', or a shorter 'preparation'")];
     }
 
-    /// <summary>Warns if too few consensus nodes lead a view in time to signal readiness.</summary>
+    /// <summary>Warns if a version activates once enough leaders signal readiness in their blocks, but too few consensus nodes lead a view within the period in which signals count.</summary>
     public static IEnumerable<Note> TooFewTurns(PlannedRun run)
     {
         if (run.Spec.Upgrade?.Strategy.Readiness is not { } requested) yield break;
@@ -111,11 +112,13 @@ internal static class StrategyRules
     public static (string Key, string Name, string Lack)? Ahead(PlannedRun run)
     {
         Strategy? planned = run.Spec.Upgrade?.Strategy;
+        // Only a strategy with a maximum version has an initial range.
         if (planned?.InitialRange is not null) return ("", MaxVersionFormat.OfBoundary.Key, MaxVersionFormat.Ahead);
         if (run.EffectiveScenario.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var name } } upgrade
             && upgrade.Images.Any(image => image.Behaviours.Count > 0)) return ("", name, ahead);
         bool stopsVerifiers = planned is HeightCoordinatedUpgrade { Others.Verification: not null };
-        return stopsVerifiers && run.Scenario is { OrderingArms: [], IsStudy: true }
+        bool isSampledStudy = run.Scenario is { OrderingArms: [], IsStudy: true };
+        return stopsVerifiers && isSampledStudy
             ? ("verifiers: ", "like-execution", "whose verification nodes do not stop at a version boundary")
             : null;
     }

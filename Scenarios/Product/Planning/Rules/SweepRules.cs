@@ -8,19 +8,25 @@ using static System.FormattableString;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Checks that a sweep can answer what is asked of it.</summary>
+/// <remarks>A sweep varies factors over levels, and each combination of levels is a cell, which runs as a set. If a factor is part of the environment, such as the share of offline nodes, it is the axis of a curve, and sets are compared only at the same level. Otherwise all cells are ranked.</remarks>
 internal static class SweepRules
 {
     /// <summary>The set that the others are compared with. A sweep's first cell may be a mere corner of its grid, so a
     /// ranking of cells starts from the one with the scenario's own values.</summary>
     public static string BaselineOf(Scenario scenario)
     {
-        bool ranksCells = scenario is { ComparesSets: true, IsArmStudy: false, Criteria.VariesNodeCounts: false }
-            and { Sets: [{ Swept: not [] }, ..], Sets.Count: >= LowestCell.MinCells }
-            && scenario.Criteria.Decides.Count + scenario.Limits.Count > 0 && AxisOf(scenario) is null;
-        return (ranksCells ? scenario.OwnCell?.Value : null) ?? scenario.Sets[0].Name;
+        return (RanksCells(scenario) ? scenario.OwnCell?.Value : null) ?? scenario.Sets[0].Name;
     }
 
-    /// <summary>Refuses to test a ranking that a curve does not have.</summary>
+    private static bool RanksCells(Scenario scenario)
+    {
+        if (!scenario.ComparesSets || scenario.IsArmStudy || scenario.Criteria.VariesNodeCounts) return false;
+        bool hasOnlyCells = scenario.Sets is [{ Swept: not [] }, ..];
+        bool asksForVerdict = scenario.Criteria.Decides.Count + scenario.Limits.Count > 0;
+        return hasOnlyCells && scenario.Sets.Count >= LowestCell.MinCells && asksForVerdict && AxisOf(scenario) is null;
+    }
+
+    /// <summary>Rejects a key or command that tests a single verdict if the sweep is a curve, which has one per level.</summary>
     public static void ValidateFor(string what, Scenario scenario)
     {
         if (AxisOf(scenario) is null) return;
@@ -46,10 +52,12 @@ internal static class SweepRules
     {
         bool isCurve = AxisOf(scenario) is not null;
         if (Cells(scenario).Last() is [] || !scenario.ComparesSets) yield break;
-        if (!isCurve && scenario is { Criteria.VariesNodeCounts: true } or { Decides: [], IsArmStudy: false })
-            yield break;
-        long comparedSets = !isCurve ? scenario.Sets.Count
-            : Cells(scenario).CountBy(SweepCurve.PlaceOf).Max(pair => pair.Value);
+        bool hasNoRanking = scenario is { Criteria.VariesNodeCounts: true } or { Decides: [], IsArmStudy: false };
+        if (!isCurve && hasNoRanking) yield break;
+        // A curve compares only the sets at one place on its axis.
+        long comparedSets = isCurve
+            ? Cells(scenario).CountBy(SweepCurve.PlaceOf).Max(pair => pair.Value)
+            : scenario.Sets.Count;
         long pairs = comparedSets * (comparedSets - 1) / 2 * scenario.Criteria.Deciding.Decides.Count;
         int min = SequentialTest.Min(HypothesisFamily.EvidenceAmong(pairs));
         if (pairs == 0 || scenario.Seeds.Count >= min) yield break;
@@ -61,10 +69,11 @@ internal static class SweepRules
                 + Invariant($"use at least {min}"));
     }
 
-    /// <summary>Warns that listed sets get no line of a curve.</summary>
+    /// <summary>Warns if a scenario with a curve lists several sets that the sweep does not vary, as they get no line in it.</summary>
     public static IEnumerable<Note> Uncrossed(Scenario scenario)
     {
-        if (scenario is { IsArmStudy: false, Sets: [{ Swept: [] }, { Swept: [] }, ..] } && AxisOf(scenario) is { } axis)
+        bool hasSeveralUnsweptSets = scenario is { IsArmStudy: false, Sets: [{ Swept: [] }, { Swept: [] }, ..] };
+        if (hasSeveralUnsweptSets && AxisOf(scenario) is { } axis)
             yield return new Note("sets beside a sweep", $"the listed sets run only at the scenario's '{axis}'; for a "
                 + $"line per set, add '{SweepFormat.EachSet.Key}: true'");
     }

@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Plan rules for the switches of nodes and images.</summary>
+/// <summary>Checks the switches that <c>node-switches</c> or an image sets for only some nodes. A switch is a setting of the node software, and one role reads it.</summary>
 internal static class SwitchRules
 {
     /// <summary>Warns of switches and flags that reach no node of the role that reads them, or are not simulated.
@@ -25,7 +25,7 @@ internal static class SwitchRules
             selected.Members.ToArray().Any(node => nodes[node].Role == role);
         return from entry in entries
                from yamlEntry in entry.Switches.Entries
-               where !Includes(candidates.Resolve(entry.Nodes, ""), OwnSwitchesFormat.ReaderOf(yamlEntry))
+               where !Includes(candidates.Resolve(entry.Nodes, purpose: ""), OwnSwitchesFormat.ReaderOf(yamlEntry))
                select NoteNoEffect(yamlEntry, "node-switches",
                    $"only {RoleOf(yamlEntry)} nodes read it, and 'of' selects none");
     }
@@ -40,8 +40,9 @@ internal static class SwitchRules
             foreach (string note in image.FlagNotes) yield return new Note($"flags of {place}", $"in {place}, {note}");
             foreach (YamlEntry entry in image.Switches?.Entries ?? [])
             {
-                bool isSwitch = image.WrittenParameters?.Find(entry.Key.Text) is null;
-                if (isSwitch && scenario.Pipeline is null)
+                // Unlike consensus parameters, the other settings need a pipeline.
+                bool isConsensusParameter = image.WrittenParameters?.Find(entry.Key.Text) is not null;
+                if (!isConsensusParameter && scenario.Pipeline is null)
                     yield return NoteNoEffect(entry, place, "the scenario has no transactions");
                 else if (!facts.Operations.MayRun(OwnSwitchesFormat.ReaderOf(entry), index))
                     yield return NoteNoEffect(entry, place,

@@ -11,13 +11,16 @@ namespace FlowSim.Scenarios.Planning;
 /// possible.</remarks>
 internal static class TimingRules
 {
-    private static readonly Latency Fast = new(SimDuration.Zero, 2, SimDuration.Zero, 8);
+    /// <summary>The optimistic transaction latency.</summary>
+    private static readonly Latency Fast =
+        new(Execution: SimDuration.Zero, ExecutionBlocks: 2, Seal: SimDuration.Zero, SealBlocks: 8);
 
     /// <summary>
     /// The pessimistic transaction latency. A test checks that it exceeds the highest latency simulated in
     /// mainnet-2025.
     /// </summary>
-    private static readonly Latency Slow = new(SimDuration.FromSeconds(3), 4, SimDuration.FromSeconds(6), 11);
+    private static readonly Latency Slow = new(
+        Execution: SimDuration.FromSeconds(3), ExecutionBlocks: 4, Seal: SimDuration.FromSeconds(6), SealBlocks: 11);
 
     public static IEnumerable<Note> TooLate(PlannedRun run)
     {
@@ -43,19 +46,20 @@ internal static class TimingRules
     /// </summary>
     private sealed record Rejection(string When, string Who, string What, string Advice);
 
-    /// <summary>Models the contracts and protocol state under one latency. Actions must be passed in time order.
-    /// </summary>
+    /// <summary>Models the contracts and protocol state under one latency, assuming one block per view. Actions must be passed in time order.</summary>
     private sealed class Forecast(PlannedRun run, WrittenProtocol protocol, Latency latency)
     {
         private readonly BoundaryCalls contract = new(VersionTable.Empty(protocol.Spec.FreezePeriod));
-        private ComponentVersion ofProtocol = new(protocol.Spec.Version, null);
+        private ComponentVersion ofProtocol = new(protocol.Spec.Version, Upgrade: null);
         private ComponentVersion ofExecution;
 
+        /// <summary>Applies an action to the model, and returns why it is rejected; null if it is accepted.</summary>
         public Rejection? Check(WrittenGovernance act)
         {
             ulong executed = PlannedLength.ViewAt(act.Time + latency.Execution, run.Set) + latency.ExecutionBlocks;
             ulong sealedIn = PlannedLength.ViewAt(act.Time + latency.Seal, run.Set) + latency.SealBlocks;
-            if (BoundaryCalls.IsOne(act.Call)) return CheckBoundary(act.Call!, executed, sealedIn);
+            bool isBoundaryCall = BoundaryCalls.IsOne(act.Call);
+            if (isBoundaryCall) return CheckBoundary(act.Call!, executed, sealedIn);
             if (act.Call is not ContractCall.Emit { Event: var requested }) return null;
             string when = Invariant($"sealed near view {sealedIn}");
             ulong threshold = protocol.Spec.SafetyThreshold;
@@ -68,7 +72,7 @@ internal static class TimingRules
             {
                 ServiceEvent.SetEpochExtensionViewCount { Value: var views } when views < shortest => new Rejection(
                     when, "nodes",
-                        Invariant($"reject extensions of {views} views, less than twice the safety threshold"),
+                    Invariant($"reject extensions of {views} views, less than twice the safety threshold"),
                     Invariant($"write {shortest} or more")),
                 ServiceEvent.ExecutionVersionUpgrade upgrade => CheckVersion(ref ofExecution, upgrade, sealedIn, when),
                 // With readiness signalling, the version can also rise without governance, so no rejection is
@@ -104,16 +108,21 @@ internal static class TimingRules
         private Rejection? CheckBoundary(ContractCall call, ulong executed, ulong sealedIn)
         {
             if (contract.Execute(call, new Height(executed)) is { } reverted)
+            {
+                ulong lastUnsafeHeight = ulong.Max(executed + reverted.Table.FreezePeriod, sealedIn);
+                string advice = call switch
+                {
+                    ContractCall.SetBoundary =>
+                        Invariant($"write a height above {lastUnsafeHeight}, or send it earlier"),
+                    // The call deletes a boundary that does not exist.
+                    _ when reverted.FindsNothing => "remove this action",
+                    ContractCall.DeleteBoundary => "the boundary then stays in force; send the deletion earlier",
+                    _ => "send it before the boundary is set",
+                };
                 return new Rejection(Invariant($"executed near height {executed}"), "the contract",
-                    $"reject {reverted.Subject}: {reverted.Reason}", call switch
-                    {
-                        ContractCall.SetBoundary => "write a height above "
-                            + Invariant($"{ulong.Max(executed + reverted.Table.FreezePeriod, sealedIn)}, or send it ")
-                            + "earlier",
-                        _ when reverted.FindsNothing => "remove this action",
-                        ContractCall.DeleteBoundary => "the boundary then stays in force; send the deletion earlier",
-                        _ => "send it before the boundary is set",
-                    });
+                    $"reject {reverted.Subject}: {reverted.Reason}", advice);
+            }
+
             Height? height = (call as ContractCall.SetBoundary)?.Boundary.Height
                 ?? (call as ContractCall.DeleteBoundary)?.Height;
             return height?.Value <= sealedIn

@@ -7,13 +7,15 @@ namespace FlowSim.Scenarios.Planning;
 /// and the run's length.</summary>
 internal static class WaitRules
 {
-    /// <summary>The wait of an upgrade that compression divides without a floor; null for none.</summary>
+    /// <summary>Finds a wait that time compression divides without a lower limit; null for none.</summary>
+    /// <returns>Its position, its name, and the shorter times with which a study would not be compressed.</returns>
     public static (SourcePosition At, string Name, string Shorter)? ScaledWait(WrittenUpgrade? upgrade) =>
         upgrade switch
         {
             { Late.At: var at } => (at, "the late operators' delay", "an 'over' of under an hour"),
             { WrittenOperator.Restarts: { Plan.Lasting: not null, At: var at } } =>
                 (at, "the time offline", "an 'over' and a 'for' of under an hour"),
+            // Old releases did not compress a spork's preparation.
             { Strategy.Spork.Preparation.Nanoseconds: > 0 } when !OldPlanning.PreparesSporksInRealTime =>
                 (upgrade.WrittenStrategy.At, "the spork's preparation", "an 'over' of under an hour"),
             _ => null,
@@ -26,7 +28,7 @@ internal static class WaitRules
         if (text.Conditions.Any(variant => variant.Chance is not null)) yield return "remove 'chance'";
     }
 
-    /// <summary>How to turn compression off. Shorter times do so only if no factor is written.</summary>
+    /// <summary>Says how to turn compression off. An upgrade study without an explicit factor also runs uncompressed if its times are short.</summary>
     private static string WithoutCompression(Scenario scenario, string shorter)
     {
         if (!scenario.IsArmStudy) return "remove 'compressed'";
@@ -41,7 +43,7 @@ internal static class WaitRules
         if (scenario is not { Compression.ShortensLateness: true, HasRunbook: true }) return;
         (SourcePosition at, string wait, string shorter) = scenario.Sets
             .Select(set => ScaledWait(set.Upgrade ?? scenario.Upgrade)).First(entry => entry is not null)!.Value;
-        // The chances of conditions weigh the recoveries' downtimes.
+        // Conditions with a 'chance' weight the downtimes of recoveries, so they need the runbook.
         string alternative = scenario.Chances.All.Count > 0 ? "" : ", or remove 'recovery'";
         throw at.Error($"a recovery runs in real time, but time compression shortens {wait}; "
             + WithoutCompression(scenario, shorter) + alternative);
@@ -58,9 +60,10 @@ internal static class WaitRules
                 + (LateSelection.HasOperators(run.Spec.Nodes) ? "the operators" : "each role's nodes")
                 + " rounds down to 0, so nobody is late; write a larger share under 'late', or more nodes");
         }
-        else if (PlannedWindow.ReturnOf(late, run) is var back && back >= run.End)
+        else if (PlannedWindow.ReturnOf(late, run) is var returnTime && returnTime >= run.End)
         {
-            yield return new Note("late after the end", $"the late operators return at {PlannedLength.Format(back)}, "
+            yield return new Note("late after the end",
+                $"the late operators return at {PlannedLength.Format(returnTime)}, "
                 + $"but the run ends at {PlannedLength.Format(run.End)}, so a stall that they cause counts as a halt; "
                 + "write a longer 'duration'");
         }

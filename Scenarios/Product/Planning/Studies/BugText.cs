@@ -4,18 +4,16 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Describes a study's bug once, with all the values that its sets and sweeps give it.</summary>
+/// <summary>Describes an upgrade study's bug in one phrase, with all the values that its sets and sweeps give it. A <see cref="StudyVariant"/> is the study with one set's values.</summary>
 internal static class BugText
 {
-    /// <summary>Each key of a bug that the description has.</summary>
     private static readonly Func<StudyBug, object?>[] Keys =
     [
         bug => bug.Effect, bug => bug.ChunksAffected, bug => bug.When, bug => bug.Memory, bug => bug.Conditions.Nodes,
         bug => bug.Conditions.Spec?.SharePerMillion, bug => bug.From?.Height, bug => bug.IsInBoth,
     ];
 
-    /// <summary>What the bugs do, to follow "a bug". Sets are described apart if one description would suggest
-    /// combinations that none has.</summary>
+    /// <summary>The words after "a bug": its effect, its share of chunks and its conditions. Sets are described separately if one description would suggest combinations of values that no set has.</summary>
     public static string Describe(StudyVariant[] faulty)
     {
         if (HasEveryCombination(BugsOf(faulty))) return Merged(faulty);
@@ -33,7 +31,7 @@ internal static class BugText
         return [.. variant.Network.Nodes.Where(node => reachesAll || study.Rollout.Roles.Listed.Contains(node.Role))];
     }
 
-    /// <summary>The bugs' conditions and whether verifiers share them, to follow "of chunks".</summary>
+    /// <summary>The words after "on 1% of chunks": the conditions, any first height, whether both images have the bug, and whether verifiers share it.</summary>
     public static string Conditions(params StudyVariant[] faulty)
     {
         StudyBug[] bugs = BugsOf(faulty);
@@ -42,10 +40,11 @@ internal static class BugText
         string images = Alternatives.Format(bugs.Select(bug => bug.IsInBoth ? "both images" : "the new image"));
         string[] verifiers = [.. faulty.Zip(bugs, (variant, bug) => bug.Conditions.Verifiers(Reached(variant, bug)))
             .Distinct()];
+        string fromHeight = bugs.Any(bug => bug.From is not null) ? $", from height {heights}" : "";
+        string inImages = bugs.Any(bug => bug.IsInBoth) ? $", in {images}" : "";
+        string sharing = verifiers is [var only] ? only : "verifiers may share it in some sets";
         return WrittenBugConditions.TextOf([.. bugs.Select(bug => bug.Conditions)])
-            + (bugs.Any(bug => bug.From is not null) ? $", from height {heights}" : "")
-            + (bugs.Any(bug => bug.IsInBoth) ? $", in {images}" : "")
-            + $" ({(verifiers is [var only] ? only : "verifiers may share it in some sets")})";
+            + $"{fromHeight}{inImages} ({sharing})";
     }
 
     private static string Merged(StudyVariant[] faulty)
@@ -57,6 +56,7 @@ internal static class BugText
         return $"{effects}{(kinds is [var kind] ? kind : "")} on {shares} of chunks{Conditions(faulty)}";
     }
 
+    /// <summary>Whether the bugs form a full factorial design over the described properties.</summary>
     private static bool HasEveryCombination(StudyBug[] bugs)
     {
         int distinct = bugs.DistinctBy(bug => string.Join('\n', Keys.Select(key => key(bug)))).Count();

@@ -3,22 +3,21 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>An upper limit on the compression factor.</summary>
-/// <param name="Factor">The largest factor that an interval allows.</param>
-/// <param name="Why">The reason for the limit, for messages.</param>
+/// <summary>An upper limit on the factor by which an upgrade study compresses time. Most limits keep a compressed interval, such as a wave, long compared with a time that does not shrink.</summary>
+/// <param name="Factor">The largest factor allowed.</param>
+/// <param name="Why">The reason, for messages, such as "a wave (6h) must stay 10 times as long as a restart".</param>
 internal sealed record CompressionLimit(int Factor, string Why)
 {
     /// <summary>The name of the input that sets the length of the rollout and its waves.</summary>
     public const string Rollout = "over";
 
-    /// <summary>The condition that holds up to this factor, for messages.</summary>
+    /// <summary>The reason as a fact that holds up to this factor: with "stays" for "must stay".</summary>
     public string Keeps { get; private init; } = Why;
 
-    /// <summary>The name of the input whose length lifts the limit, and the real length that it needs per unit of the
-    /// factor; null if no length does.</summary>
+    /// <summary>The input that raises the limit when lengthened: a factor of k needs it to last k times <c>PerFactor</c> in real time. Null if no input does.</summary>
     public (string Input, SimDuration PerFactor)? Needs { get; init; }
 
-    /// <summary>What else lifts the limit, as an instruction; null for nothing.</summary>
+    /// <summary>An instruction that lifts the limit if no length does, such as "remove 'early'"; null for none.</summary>
     public string? Remedy { get; init; }
 
     public bool LimitsRollout => Needs?.Input is Rollout;
@@ -30,23 +29,26 @@ internal sealed record CompressionLimit(int Factor, string Why)
         };
 
     /// <summary>The limit at which an interval stays a multiple of a time that is not compressed.</summary>
-    public static CompressionLimit Of((string Name, SimDuration Length) interval, int multiple,
-        (string Name, SimDuration Length) other) => Of(
-        interval.Length.Nanoseconds / long.Max(1, other.Length.Times(multiple).Nanoseconds),
-        $"{interval.Name} ({StudyText.Interval(interval.Length)})",
-        Invariant($"{multiple} times as long as {other.Name} ")
-            + $"({StudyText.Span(StudyClock.Milliseconds(other.Length))})");
+    public static CompressionLimit Of(
+        (string Name, SimDuration Length) interval, int multiple, (string Name, SimDuration Length) other)
+    {
+        long factor = interval.Length.Nanoseconds / long.Max(1, other.Length.Times(multiple).Nanoseconds);
+        string otherText = $"{other.Name} ({StudyText.Span(StudyClock.Milliseconds(other.Length))})";
+        return Of(factor, $"{interval.Name} ({StudyText.Interval(interval.Length)})",
+            Invariant($"{multiple} times as long as {otherText}"));
+    }
 
     /// <summary>The edits after which all these limits allow a factor, as instructions.</summary>
-    public static IEnumerable<string> Remedies(IReadOnlyList<CompressionLimit> limits, int factor) =>
-    [
-        .. limits.Select(limit => limit.Needs).OfType<(string Input, SimDuration PerFactor)>()
+    public static IEnumerable<string> Remedies(IReadOnlyList<CompressionLimit> limits, int factor)
+    {
+        IEnumerable<string> longerInputs = limits.Select(limit => limit.Needs)
+            .OfType<(string Input, SimDuration PerFactor)>()
             .GroupBy(need => need.Input, need => need.PerFactor)
-            .Select(same => Lengthen(same.Key, StudyText.Format(WholeHours(same.Max().Times(factor))))),
-        .. limits.Where(limit => limit.Needs is null)
-            .Select(limit => limit.Remedy ?? Invariant($"see that {limit.Keeps} at a factor of {factor}"))
-            .Distinct(),
-    ];
+            .Select(same => Lengthen(same.Key, StudyText.Format(WholeHours(same.Max().Times(factor)))));
+        IEnumerable<string> otherEdits = limits.Where(limit => limit.Needs is null)
+            .Select(limit => limit.Remedy ?? Invariant($"see that {limit.Keeps} at a factor of {factor}"));
+        return [.. longerInputs, .. otherEdits.Distinct()];
+    }
 
     private static string Lengthen(string input, string length) => input switch
     {

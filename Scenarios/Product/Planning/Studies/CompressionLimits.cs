@@ -5,7 +5,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The largest compression factor that each of a study's intervals and procedures allows.</summary>
+/// <summary>Lists the limits on the factor by which an upgrade study may compress time. Restarts, image swaps and the detection of divergence shrink little or not at all, so each compressed interval must stay long compared with them.</summary>
 /// <param name="variant">The study in one set, in real time.</param>
 /// <param name="rollout">The longest rollout of any set.</param>
 /// <param name="minDowntime">The median below which compression does not take the downtime.</param>
@@ -13,6 +13,7 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class CompressionLimits(
     StudyVariant variant, SimDuration rollout, SimDuration minDowntime, SimDuration minSwapDelay)
 {
+    /// <summary>How many times as long as the slowest of those times an interval must stay.</summary>
     private const int Separation = StudyClock.Separation;
 
     private readonly WrittenStudy study = variant.Study;
@@ -35,18 +36,21 @@ internal sealed class CompressionLimits(
         where value is YamlScalar { Text: not Field.None }
         select (input, value);
 
-    public IEnumerable<CompressionLimit> All() =>
-    [
-        .. AroundHeight(), .. InRealTime(), .. OfIntervals(),
-        .. ((CompressionLimit?[])[OfBatches(), StudyOutages.OneBlock(variant)]).OfType<CompressionLimit>(),
-    ];
+    public IEnumerable<CompressionLimit> All()
+    {
+        List<CompressionLimit> limits = [.. AroundHeight(), .. InRealTime(), .. OfIntervals()];
+        if (OfBatches() is { } ofBatches) limits.Add(ofBatches);
+        if (StudyOutages.OneBlock(variant) is { } ofOutages) limits.Add(ofOutages);
+        return limits;
+    }
 
+    /// <summary>The limits of a study that keeps real time while verification nodes restart around the upgrade height.</summary>
     private IEnumerable<CompressionLimit> AroundHeight()
     {
         if (!study.IsRealAroundHeight) yield break;
         // The restarts must fit into the window, which ends half a rollout after the height.
         SimDuration around = variant.Transition.Before + variant.Transition.After;
-        yield return CreateLimit(CompressionLimit.Rollout, ("the rollout", rollout), 3,
+        yield return CreateLimit(CompressionLimit.Rollout, ("the rollout", rollout), multiple: 3,
             ("the real time around the height", around));
         // Downtimes keep their length, so compression multiplies the share of nodes that are offline.
         (string Input, SimDuration? Between)[] stops =
@@ -57,17 +61,19 @@ internal sealed class CompressionLimits(
         foreach ((string input, SimDuration? between) in stops.Where(stop => stop.Between is not null)
             .OrderBy(stop => stop.Between))
         {
-            yield return CreateLimit(input, ("the time between a node's stops", between!.Value), 100,
+            yield return CreateLimit(input, ("the time between a node's stops", between!.Value), multiple: 100,
                 ("a restart", Downtime + network.LoadState));
         }
     }
 
     private IEnumerable<CompressionLimit> InRealTime()
     {
+        // Operators restart the verification nodes, and the study keeps real time throughout, not only around the height.
         if (study is { SwapsVerifiers: true, IsRealAroundHeight: false })
             yield return new CompressionLimit(1, "'real-time' is throughout") { Remedy = "remove 'real-time'" };
 
-        if (study.OwnWaves is not null)
+        bool hasUserProcedure = study.OwnWaves is not null;
+        if (hasUserProcedure)
             yield return new CompressionLimit(1, "'procedure' is in real time") { Remedy = "remove 'procedure'" };
 
         // No compression: with it, early-upgraded nodes would execute most affected chunks during catch-up, where
@@ -81,26 +87,29 @@ internal sealed class CompressionLimits(
 
     private IEnumerable<CompressionLimit> OfIntervals()
     {
-        (string, SimDuration Length) slowest = ((ValueTuple<string, SimDuration>[])
+        (string Name, SimDuration Length)[] fixedTimes =
         [
             ("detection", SimDuration.Max(network.PipelineSpec.Execution.CheckInterval, DivergenceWindow.FollowUp)),
             ("a restart", Downtime + network.LoadState),
             ("a swap", SwapDelay + network.LoadState),
-        ]).MaxBy(entry => entry.Item2);
+        ];
+        (string Name, SimDuration Length) slowest = fixedTimes.MaxBy(time => time.Length);
         if (waves.OneByOne is { WaveLength: var wave })
         {
             yield return CreateLimit("soak", ("a wave", wave), Separation, slowest);
         }
         else if (waves.Slot > SimDuration.Zero)
         {
+            int waveCount = study.Rollout.Due.Count;
             yield return CompressionLimit.Of(("a wave", waves.Slot), Separation, slowest) with
             {
-                Needs = (CompressionLimit.Rollout, slowest.Length.Times(Separation * study.Rollout.Due.Count)),
+                Needs = (CompressionLimit.Rollout, slowest.Length.Times(Separation * waveCount)),
             };
         }
 
         foreach ((InputPath input, YamlNode value) in Intervals(variant))
         {
+            // The format of backup ages reads a single duration as well as a range, whose upper end counts.
             if (RestoreFormat.Ages.Read(value).Oldest is { Nanoseconds: > 0 } length)
                 yield return CreateLimit(input.Names[0], (input.Field.CompressedAs!, length), Separation, slowest);
         }
@@ -113,14 +122,15 @@ internal sealed class CompressionLimits(
         SimDuration batches = (Downtime + waves.CatchUp).Times(2 * waves.Batches);
         // Waves that go one by one take the time that they need.
         if (batches == SimDuration.Zero || waves.OneByOne is not null) return null;
-        long downtimeFactor = network.StartUp + waves.CatchUp > SimDuration.Zero ? 1
-            : StudyClock.Median(operators.Downtime).Nanoseconds / minDowntime.Nanoseconds;
-        return CompressionLimit.Of(long.Max(downtimeFactor, waves.Slot.Nanoseconds / batches.Nanoseconds),
-            $"a wave ({StudyText.Interval(waves.Slot)})",
-            $"twice as long as its {Words.Count(waves.Batches, "batch", "batches")} of restarts") with
-        {
-            Needs = (CompressionLimit.Rollout, batches.Times(study.Rollout.Due.Count)),
-        };
+        // Up to this factor, the downtime shrinks with the wave.
+        bool hasFixedPart = network.StartUp + waves.CatchUp > SimDuration.Zero;
+        long downtimeFactor =
+            hasFixedPart ? 1 : StudyClock.Median(operators.Downtime).Nanoseconds / minDowntime.Nanoseconds;
+        long factor = long.Max(downtimeFactor, waves.Slot.Nanoseconds / batches.Nanoseconds);
+        var limit = CompressionLimit.Of(factor, $"a wave ({StudyText.Interval(waves.Slot)})",
+            $"twice as long as its {Words.Count(waves.Batches, "batch", "batches")} of restarts");
+        int waveCount = study.Rollout.Due.Count;
+        return limit with { Needs = (CompressionLimit.Rollout, batches.Times(waveCount)) };
     }
 
     private static CompressionLimit CreateLimit(

@@ -24,19 +24,20 @@ internal readonly record struct ExpectedStart(int Node, CaseKind Kind, SimTime A
 /// </remarks>
 internal sealed class ExpectedStarts
 {
+    // The keys of the random streams for who joins first, who joins with the new image, and the pause at activation.
     private static readonly ulong FirstJoiners = Mix64.OfText(ResolvedScenario.PurposeOfMembers(1));
     private static readonly ulong NewJoiners = Mix64.OfText(ResolvedUpgrade.PurposeOfInitial(1));
     private static readonly ulong Pauses = Mix64.OfText("pause");
 
     private readonly Member[] members;
+    /// <summary>For restarts and for restores, the predictor of when a seed schedules them.</summary>
     private readonly (CaseKind Kind, EventScreen Screen)[] screens;
-    /// <summary>The keys of the nodes that join later.</summary>
+    /// <summary>The random keys of the nodes that join after the first epoch.</summary>
     private readonly ulong[] joiners;
     /// <summary>How many of them join in the first setup phase.</summary>
     private readonly long earlyJoiners;
-    /// <summary>The chance per million that a joiner has the new image.</summary>
     private readonly long onNewImage;
-    private readonly SimTime[] joinTimes;
+    private readonly SimTime earlyJoinTime, lateJoinTime;
     private readonly SimTime announcement;
     private readonly Quantiles swapDelay;
     private readonly Quantiles downtime;
@@ -64,34 +65,37 @@ internal sealed class ExpectedStarts
         (swapDelay, downtime) = (upgrade.Operators.SwapDelay, upgrade.Operators.DowntimeOf(Role.Execution));
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
         joiners = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0).Select(Mix64.Prepared)];
+        // A study's expansion lists the early joiners first under `members`, and the joiners' image first under `initial`.
         earlyJoiners =
             run.EffectiveScenario.Protocol!.Members is [{ Selector.Count: { } count }, ..] ? count : joiners.Length;
         onNewImage = run.EffectiveScenario.Upgrade!.Initial is [{ ChancePerMillion: { } chance }, ..] ? chance : 0;
+        // Runs stored by old releases keep the join times by which their seeds were picked.
         bool ignoresFirstLength = !isForEstimate && OldPlanning.IgnoresFirstEpochLength;
-        joinTimes = [PlannedWindow.Joining(1, run, ignoresFirstLength).From,
-            PlannedWindow.Joining(2, run, ignoresFirstLength).From];
+        earlyJoinTime = PlannedWindow.Joining(1, run, ignoresFirstLength).From;
+        lateJoinTime = PlannedWindow.Joining(2, run, ignoresFirstLength).From;
         members = [.. Enumerable.Range(0, keys.Length)
             .Where(node => spec.Nodes[node] is { Role: Role.Execution, TwinOf: null })
-            .Select(node => new Member(node, keys[node], spec.Nodes[node].FirstEpoch > 0,
-                [.. upgrade.Rollouts.Where(rollout => rollout.Nodes.Contains(node))
-                    .Select(rollout => (rollout, RolloutPlan.Omits(rollout, upgrade, spec.Nodes[node])))]))];
+            .Select(node => new Member(node, keys[node], Joins: spec.Nodes[node].FirstEpoch > 0, RolloutsOf(node)))];
         times = new (SimTime, SimTime)[keys.Length];
 
         Window period = new(SimTime.Zero, run.Scenario.DivergenceWindow!.LastEntry);
+        // The estimate skips restarts if there is no rollout, as none can then start the new image early.
+        bool skipsRestarts = isForEstimate && members.All(member => member.Rollouts.Length == 0);
         (CaseKind Kind, EventScreen? Screen)[] all =
         [
-            // The estimate skips restarts if there is no rollout, as none can then start the new image early.
-            (CaseKind.Restart, isForEstimate && members.All(member => member.Rollouts.Length == 0) ? null
-                : EventScreen.OfCrashes(spec, Role.Execution, period)),
+            (CaseKind.Restart, skipsRestarts ? null : EventScreen.OfCrashes(spec, Role.Execution, period)),
             (CaseKind.Restore, EventScreen.OfRestores(spec, Role.Execution, period)),
         ];
         screens = [.. all.Where(entry => entry.Screen is not null).Select(entry => (entry.Kind, entry.Screen!))];
+
+        (Rollout, Predicate<KeyedRandom>)[] RolloutsOf(int node) =>
+            [.. upgrade.Rollouts.Where(rollout => rollout.Nodes.Contains(node))
+                .Select(rollout => (rollout, RolloutPlan.Omits(rollout, upgrade, spec.Nodes[node])))];
     }
 
     /// <summary>When the chain is expected to reach the activation.</summary>
     public SimTime Activation { get; }
 
-    /// <summary>The number of execution nodes.</summary>
     public int Nodes => members.Length;
 
     /// <summary>The mean number of node starts per seed, a measure of the cost of a prediction.</summary>
@@ -112,13 +116,14 @@ internal sealed class ExpectedStarts
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
-    /// <summary>Turns a predicate on orderings into a memoized predicate on node starts.</summary>
+    /// <summary>Turns a predicate on orderings into a memoized predicate on node starts. A start's ordering is its kind, its image, and the periods of the upgrade in which it and its state lie.</summary>
     public Predicate<ExpectedStart> ByOrdering(Predicate<Ordering> matches)
     {
         int periods = Enum.GetValues<UpgradePeriod>().Length;
         var cached = new bool?[Enum.GetValues<CaseKind>().Length * periods * periods * 2];
         return start =>
         {
+            // The four parts of the ordering are the digits of a mixed-radix index.
             int index = ((((int)start.Kind * periods) + PeriodOf(start.At)) * periods) + PeriodOf(start.State);
             return cached[(2 * index) + (start.IsImageNew ? 1 : 0)] ??= Matches(start);
         };
@@ -147,8 +152,8 @@ internal sealed class ExpectedStarts
                 if (at >= Activation)
                 {
                     // At activation, a node with the new image on disk only restarts; others wait for their operator.
-                    bool isBack = at >= SimTime.Max(joined, Activation)
-                        + DrawDelay(isForEstimate && isNew ? downtime : swapDelay, node, pauses);
+                    Quantiles pause = isForEstimate && isNew ? downtime : swapDelay;
+                    bool isBack = at >= SimTime.Max(joined, Activation) + DrawDelay(pause, node, pauses);
                     if (isForEstimate && !isBack) continue;
                     isNew |= isBack;
                 }
@@ -164,7 +169,7 @@ internal sealed class ExpectedStarts
     {
         bool isEarly = earlyJoiners >= joiners.Length
             || NodeSelection.RankOf(random.For(FirstJoiners), member.Key, joiners) < earlyJoiners;
-        SimTime at = joinTimes[isEarly ? 0 : 1];
+        SimTime at = isEarly ? earlyJoinTime : lateJoinTime;
         bool isNew = NodeSelection.IsKept(random.For(NewJoiners), member.Key, onNewImage);
         times[member.Node] = (at, isNew ? at : SimTime.Never);
         return new ExpectedStart(member.Node, CaseKind.Join, at, isNew, at);
@@ -180,20 +185,25 @@ internal sealed class ExpectedStarts
         foreach ((Rollout rollout, Predicate<KeyedRandom> omits) in member.Rollouts)
         {
             if (rollout.NeverPerMillion > 0 && omits(random)) continue;
+            // A rollout with restarts is expected to reach the node halfway to the activation.
             if (rollout.Restarts) upgraded = rollout.From + (Activation - rollout.From).Times(1, 2);
             installed = SimTime.Min(installed, rollout.Restarts ? upgraded!.Value : rollout.From);
         }
 
         times[member.Node] = (SimTime.Zero, installed);
-        return upgraded is { } at ? new ExpectedStart(member.Node, CaseKind.Upgrade, at, IsImageNew: true, at)
-            : new ExpectedStart(member.Node, CaseKind.FirstStart, SimTime.Zero, installed < Activation, SimTime.Zero);
+        if (upgraded is { } at)
+            return new ExpectedStart(member.Node, CaseKind.Upgrade, at, IsImageNew: true, State: at);
+        return new ExpectedStart(
+            member.Node, CaseKind.FirstStart, SimTime.Zero, IsImageNew: installed < Activation, State: SimTime.Zero);
     }
 
     private int PeriodOf(SimTime time) => (int)Ordering.PeriodOf(time, announcement, Activation);
 
+    /// <summary>The node's own draw of a delay for the estimate; otherwise the median.</summary>
     private SimDuration DrawDelay(Quantiles time, int node, KeyedRandom.Purpose pauses) =>
         new(time.Value(isForEstimate ? pauses.Draw((ulong)node) : ulong.MaxValue / 2));
 
+    /// <param name="Rollouts">The rollouts that select the node, each with a test of whether it misses the node under a seed.</param>
     private sealed record Member(int Node, ulong Key, bool Joins,
         (Rollout Rollout, Predicate<KeyedRandom> Omits)[] Rollouts);
 }

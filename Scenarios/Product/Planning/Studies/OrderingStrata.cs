@@ -5,8 +5,7 @@ using static System.FormattableString;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Stratifies a study's seeds by the predicted number of diverged or stuck execution nodes.</summary>
-/// <remarks>A stratum depends only on the seed, so estimates are unbiased for every arm, whichever arm makes the
-/// prediction. Weights are estimated from fixed seeds that no run uses, independently of the file's seeds.</remarks>
+/// <remarks>A seed determines a schedule of operator events, from which <see cref="LostNodes"/> predicts that number without a run. An arm is one strategy under one set. A stratum depends only on the seed, so estimates are unbiased for every arm, whichever arm makes the prediction. Weights are estimated from fixed seeds that no run uses, independently of the file's seeds.</remarks>
 internal static class OrderingStrata
 {
     private const int MaxSchedules = 1_000_000;
@@ -38,48 +37,58 @@ internal static class OrderingStrata
     {
         if (cause.MinSeeds > written.Count)
             throw cause.At.Error(Invariant($"'min-seeds' can be at most the number of 'seeds', {written.Count}"));
-        int min = !cause.IsByWeight ? written.Count
-            : cause.MinSeeds ?? (written.Count + SeedsPerMinSeed - 1) / SeedsPerMinSeed;
+        bool isProportional = cause.IsByWeight;
+        int defaultMinSeeds = (written.Count + SeedsPerMinSeed - 1) / SeedsPerMinSeed;
+        int min = isProportional ? cause.MinSeeds ?? defaultMinSeeds : written.Count;
         (OrderingScreening screening, LostNodes? prediction) = Screen(scenario);
         int max = MaxSearches * screening.Strata.Min(stratum => stratum.Schedules);
         if (prediction is not null && min > max)
             throw cause.At.Error(Invariant($"finding {min:N0} seeds in the rarest stratum would take too ")
-                + Invariant($"long; use at most {max:N0} '{(cause.IsByWeight ? "min-seeds" : "seeds")}'"));
+                + Invariant($"long; use at most {max:N0} '{(isProportional ? "min-seeds" : "seeds")}'"));
         (ulong Seed, NodeRange Lost)[] seeds = [.. Allocate(written, min, screening, prediction)];
-        return (new SeedStrata(cause, 1, seeds.ToDictionary(entry => entry.Seed, _ => Stratum.ByOrderings))
+        var strataBySeed = seeds.ToDictionary(entry => entry.Seed, _ => Stratum.ByOrderings);
+        SeedStrata result = new(cause, Probability: 1, strataBySeed)
         {
             Screening = screening,
             LostNodes = seeds.ToDictionary(entry => entry.Seed, seed => seed.Lost),
-            Ordinary = new HashSet<ulong>(cause.IsByWeight && prediction is not null ? written : []),
-        }, [.. seeds.Select(entry => entry.Seed)]);
+            // Under proportional allocation, the file's seeds are also an ordinary random sample.
+            Ordinary = new HashSet<ulong>(isProportional && prediction is not null ? written : []),
+        };
+        return (result, [.. seeds.Select(entry => entry.Seed)]);
     }
 
     /// <summary>
     /// Estimates the strata and their weights. Seeds are classified using one study arm: the one with the most
     /// predicted diverged or stuck nodes in a pilot sample.
     /// </summary>
-    private static (OrderingScreening, LostNodes?) Screen(Scenario scenario)
+    private static (OrderingScreening Screening, LostNodes? Prediction) Screen(Scenario scenario)
     {
         Candidate[] arms = [.. scenario.Sets.Select((set, i) => CandidateOf(scenario, i))];
-        int[] lost = [.. arms.Select(arm => arm.Prediction is null ? 0
-            : Counts(arm.Prediction, PilotSize(arm)).Select((count, nodes) => count * nodes).Sum())];
+        int[] lost = [.. arms.Select(CountLostInPilot)];
         Candidate? best = arms.Index().Where(arm => arm.Item.Prediction is not null)
             .OrderByDescending(arm => (double)lost[arm.Index] / PilotSize(arm.Item)).Select(arm => arm.Item)
             .FirstOrDefault();
         int[] counts = best is null ? [] : Counts(best.Prediction!, SampleSize(best.Prediction!));
         IReadOnlyList<ScreenedStratum> strata = best is null ? [] : OrderingScreening.Merged(counts);
+        // Stratifying gains precision only with several strata, and only for arms that lose nodes.
         bool hasGain = strata.Count > 1;
         StrategyWithoutGain[] withoutGain =
         [
-            .. arms.Index().Where(arm => !hasGain || (arm.Item != best && lost[arm.Index] == 0)).Select(arm =>
-                new StrategyWithoutGain(arm.Item.Name, arm.Item.Reason
-                    // Without a reason of its own, an arm either loses nodes in most schedules alike, or in none.
-                    ?? (2 * lost[arm.Index] > PilotSize(arm.Item) ? NoGain.SameLoss : NoGain.NoUnsafeOrdering))),
+            .. arms.Index().Where(arm => !hasGain || (arm.Item != best && lost[arm.Index] == 0))
+                .Select(arm => new StrategyWithoutGain(arm.Item.Name, ReasonForNoGain(arm.Item, lost[arm.Index]))),
         ];
         if (hasGain) return (new OrderingScreening(best!.Name, counts.Sum(), strata, withoutGain), best.Prediction);
         int all = scenario.Nodes.Count(node => node.Role == Role.Execution), schedules = int.Max(1, counts.Sum());
         ScreenedStratum whole = new(new NodeRange(0, all, all), schedules, Weight: 1, Low: 1, High: 1);
-        return (new OrderingScreening(null, schedules, [whole], withoutGain), null);
+        return (new OrderingScreening(null, schedules, [whole], withoutGain), Prediction: null);
+
+        int CountLostInPilot(Candidate arm) => arm.Prediction is null
+            ? 0
+            : Counts(arm.Prediction, PilotSize(arm)).Select((count, nodes) => count * nodes).Sum();
+
+        // Without a reason of its own, an arm either loses nodes in most schedules alike, or in none.
+        NoGain ReasonForNoGain(Candidate arm, int lostNodes) =>
+            arm.Reason ?? (2 * lostNodes > PilotSize(arm) ? NoGain.SameLoss : NoGain.NoUnsafeOrdering);
 
         int PilotSize(Candidate arm) => int.Max(1, SampleSize(arm.Prediction!) / int.Max(10, arms.Length));
     }
@@ -88,10 +97,11 @@ internal static class OrderingStrata
     {
         PlannedRun run = Plan.BySeed(scenario, scenario.Sets[index], checksInvariants: false)(scenario.Seeds[0]);
         OrderingArm arm = scenario.ArmMechanisms[index];
-        NoGain? reason = !arm.Strategy.HasActivation ? NoGain.NoActivation
-            : run.Spec.Upgrade!.Images.Any(image => image.Bugs.Count > 0) ? NoGain.Bug
-            : null;
-        return new Candidate(scenario.Arms[index].Label, reason, reason is null ? new LostNodes(run, arm) : null);
+        string label = scenario.Arms[index].Label;
+        if (!arm.Strategy.HasActivation) return new Candidate(label, NoGain.NoActivation, Prediction: null);
+        if (run.Spec.Upgrade!.Images.Any(image => image.Bugs.Count > 0))
+            return new Candidate(label, NoGain.Bug, Prediction: null);
+        return new Candidate(label, Reason: null, new LostNodes(run, arm));
     }
 
     private static int SampleSize(LostNodes prediction) =>
@@ -143,6 +153,7 @@ internal static class OrderingStrata
     private static int StratumOf(ulong seed, OrderingScreening screening, LostNodes? prediction)
     {
         (int lost, int stratum) = (prediction?.Under(seed) ?? 0, 0);
+        // The strata are ordered from the most lost nodes to the fewest.
         while (lost < screening.Strata[stratum].LostNodes.Min) stratum++;
         return stratum;
     }

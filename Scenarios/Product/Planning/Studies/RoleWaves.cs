@@ -3,7 +3,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>How a study's shares divide one role into waves, and how many of its nodes may be offline.</summary>
+/// <summary>Divides one role's nodes into the waves of an upgrade study, and estimates the time that a wave needs.</summary>
+/// <remarks>Optional canaries go first. Each wave then brings the upgraded nodes to a cumulative share. If a wave has more nodes than may be offline at once, they restart in batches. A pause, the soak time, follows, and possibly a gate that checks the results.</remarks>
 internal sealed class RoleWaves
 {
     private const long Everything = StudyFormat.Everything;
@@ -18,11 +19,12 @@ internal sealed class RoleWaves
     private readonly StudyRollout rollout;
     private readonly long limit, heaviest, total;
 
-    /// <param name="isInWaves">Whether any strategy upgrades the role in waves. Nobody waits for the others.</param>
+    /// <param name="isInWaves">Whether any strategy upgrades the role in waves; otherwise no rollout waits for its nodes to catch up.</param>
     public RoleWaves(Role role, StudyRollout rollout, StudyNetwork network, bool isInWaves)
     {
         this.rollout = rollout;
         bool loadsState = role == Role.Execution && network.LoadsAtStart;
+        // Runs stored by old releases were planned with the wait even for a role without waves.
         WaitsForCatchUp = (rollout.WaitsForCatchUp || (loadsState && rollout.LeavesTimeToLoad))
             && (isInWaves || OldPlanning.WaitsOnlyForStarts);
         NodeSpec[] nodes = network.Upgraded(role);
@@ -58,7 +60,7 @@ internal sealed class RoleWaves
 
     public Role Role { get; }
 
-    /// <inheritdoc cref="Rollout.WaitsForCatchUp"/>
+    /// <summary>Whether the rollout waits until a restarted node has caught up, and not only until it has started.</summary>
     public bool WaitsForCatchUp { get; }
 
     /// <summary>How many nodes the waves upgrade.</summary>
@@ -82,7 +84,7 @@ internal sealed class RoleWaves
     /// <summary>The value of <c>max-offline</c>; null if no wave can reach it.</summary>
     public long? Limit { get; }
 
-    /// <summary>Whether the study's limit was less than one node.</summary>
+    /// <summary>Whether the study's offline limit was less than one node, and so was raised to one.</summary>
     public bool IsRaised { get; }
 
     /// <summary>The time allowed for one batch of restarts.</summary>
@@ -98,9 +100,12 @@ internal sealed class RoleWaves
     public RolloutGate? Gate =>
         rollout.Gate == RolloutGate.OwnResult && Role != Role.Execution ? RolloutGate.Shared : rollout.Gate;
 
-    /// <summary>The value of <c>max-offline</c>, raised if necessary so that some nodes fit together.</summary>
-    public long LimitFor(int nodes) => (long)Int128.Min(Everything,
-        (Int128.Max(limit, (Int128)heaviest * nodes) * Everything + total - 1) / total);
+    /// <summary>The value of <c>max-offline</c> in millionths, raised if necessary so that this many nodes may be offline together.</summary>
+    public long LimitFor(int nodes)
+    {
+        Int128 offlineWeight = Int128.Max(limit, (Int128)heaviest * nodes);
+        return (long)Int128.Min(Everything, (offlineWeight * Everything + total - 1) / total);
+    }
 
     /// <summary>The time allowed for the blocks that a node missed while it was offline or loading: a quarter of that
     /// time, or more if execution has little slack.</summary>
@@ -116,8 +121,7 @@ internal sealed class RoleWaves
     public static SimDuration CaughtUp(SimDuration offline, SimDuration replay) =>
         StudySchedule.Seconds(offline + replay + Synchronization);
 
-    /// <summary>The load that slows a node's catching up. It matters after loading the state, and where a soak
-    /// time or a comparison follows.</summary>
+    /// <summary>The execution time per view, which slows a node's catching up. It counts as zero unless nodes load their state at a start, go one by one, or have a soak time or a comparison of results.</summary>
     private SimDuration BusyPerView(StudyNetwork network)
     {
         bool isExact = rollout.IsOneByOne || rollout.Soak > SimDuration.Zero || rollout.Gate == RolloutGate.OwnResult

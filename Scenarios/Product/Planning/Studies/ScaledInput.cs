@@ -6,9 +6,11 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Varies an input for a sensitivity analysis, if the study's sets differ in it. One value for all would erase
 /// their difference, or not reach them, so each set's value is multiplied by the same factor.</summary>
 /// <param name="sets">The study in each set.</param>
+/// <remarks>The factor is at most that of the input's <see cref="SensitivityRange"/>, whose kind sets further limits, such as 100 % for a share.</remarks>
 internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> sets)
 {
     private readonly SensitivityRange range = input.Field.Range!;
+    /// <summary>The input itself, or its sub-keys if no single value can vary it.</summary>
     private readonly InputPath[] parts = input.Refusal is null ? [input] : [.. input.Parts];
 
     /// <summary>Whether a set writes the input, or uses it although the scenario does not.</summary>
@@ -20,32 +22,39 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
     /// <param name="common">The variants with one value for all sets, for an input that is 0 in all.</param>
     public IEnumerable<ModelVariant> Variants(IEnumerable<ModelVariant> common)
     {
-        (string Set, (double Least, double Most) Of)[] limits =
+        (string Set, (double Least, double Most) Factors)[] limits =
             [.. sets.Where(set => SizeIn(set.Study) > 0).Select(set => (set.Set.Name, LimitsIn(set)))];
-        return limits.Length == 0
-            ? common.Where(_ => range.Kind is RangeKind.Staging or RangeKind.Images).Select(ForAllSets)
-            : Variant([.. limits.Select(limit => (limit.Set, limit.Of.Least))])
-                .Concat(Variant([.. limits.Select(limit => (limit.Set, limit.Of.Most))]));
+        // No factor changes 0, but staging and the share of images are worth trying even then.
+        if (limits.Length == 0)
+            return common.Where(_ => range.Kind is RangeKind.Staging or RangeKind.Images).Select(ForAllSets);
+        return Variant([.. limits.Select(limit => (limit.Set, limit.Factors.Least))])
+            .Concat(Variant([.. limits.Select(limit => (limit.Set, limit.Factors.Most))]));
     }
 
     /// <summary>The variant with the factor closest to 1 that any set's limit allows. A share of 100% stays as it is.
     /// Any other value that is already at its limit makes the variant an error, which is reported.</summary>
     private IEnumerable<ModelVariant> Variant((string Set, double Factor)[] limits)
     {
-        var atLimit = limits.ToLookup(limit => NameOf(limit.Factor) is "x1");
-        if (!atLimit[false].Any()) yield break;
-        double factor = atLimit[false].MinBy(entry => Math.Abs(entry.Factor - 1)).Factor;
+        (string Set, double Factor)[] withRoom = [.. limits.Where(limit => !IsAtLimit(limit.Factor))];
+        if (withRoom.Length == 0) yield break;
+        double factor = withRoom.MinBy(entry => Math.Abs(entry.Factor - 1)).Factor;
+        string? setAtLimit = limits.FirstOrDefault(limit => IsAtLimit(limit.Factor)).Set;
+        bool mayStayAtLimit = input.Field is Field<long> && range.Kind != RangeKind.Joiners;
         yield return StudyInputs.Variant(NameOf(factor), Yaml.Mapping()) with
         {
-            Rewrite = text => !atLimit[true].Any() || (input.Field is Field<long> && range.Kind != RangeKind.Joiners)
+            Rewrite = text => setAtLimit is null || mayStayAtLimit
                 ? Scaled(text, factor)
-                : throw text.At.Error($"in set '{atLimit[true].First().Set}', {range.Label} is at its limit"),
+                : throw text.At.Error($"in set '{setAtLimit}', {range.Label} is at its limit"),
         };
+
+        bool IsAtLimit(double allowedFactor) => NameOf(allowedFactor) is "x1";
     }
 
+    /// <summary>A name such as <c>x3</c>. A rate is written as the time between events, so its factor is inverted.</summary>
     private string NameOf(double factor) =>
         FormattableString.Invariant($"x{(range.Kind is RangeKind.Rate ? 1 / factor : factor):0.##}");
 
+    /// <summary>A variant that gives the input one value, in the scenario and in every set that overrides it.</summary>
     private ModelVariant ForAllSets(ModelVariant level) =>
         StudyInputs.Variant($"all-{level.Name.Text}", Yaml.Mapping()) with
         {
@@ -54,17 +63,20 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
         };
 
     /// <summary>The input's millionths, blocks, or longest time in nanoseconds; 0 if it is unused.</summary>
-    private double SizeIn(WrittenStudy study) => range.Kind is RangeKind.VerifierPeriod && !study.TimesVerifiers ? 0
-        : range.Kind is RangeKind.Blocks ? study.Change.Bug?.Memory ?? 0
-        : parts.Max(part => part.QuantityIn(study.Keys) switch
+    private double SizeIn(WrittenStudy study)
+    {
+        if (range.Kind is RangeKind.VerifierPeriod && !study.TimesVerifiers) return 0;
+        if (range.Kind is RangeKind.Blocks) return study.Change.Bug?.Memory ?? 0;
+        return parts.Max(part => part.QuantityIn(study.Keys) switch
         {
             null or YamlScalar { Text: Field.None } => 0,
             var value when part.Field is Field<long> share => share.Read(value),
             var value when part.Field is Field<Quantiles> time => StudyNetwork.Long(time.Read(value)).Nanoseconds,
             var value => RestoreFormat.Ages.Read(value).Oldest.Nanoseconds,
         });
+    }
 
-    private (double, double) LimitsIn(StudyVariant set)
+    private (double Least, double Most) LimitsIn(StudyVariant set)
     {
         (double size, double lower) = (SizeIn(set.Study), 1.0 / range.Factor);
         double UpTo(double max) => Math.Clamp(max / size, 1, range.Factor);
@@ -85,18 +97,21 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
         };
     }
 
-    /// <summary>Scales each value where it is written, so that a set that inherits it cancels no condition.</summary>
+    /// <summary>Scales the input in the scenario, and in each set that would not inherit the right value. Writing it into every set would override a condition that changes the input.</summary>
     private WrittenScenario Scaled(WrittenScenario text, double factor)
     {
         string key = StudyFormat.Key.Key;
         WrittenScenario scaled = text with { Source = Put(text.Source!, text.Study!.Keys, text.Source!) };
-        return scaled with
-        {
-            Sets = [.. text.Sets.Select(set => set.With(Put(set.Sections,
-                StudyFormat.Key.Read(Overrides.Study(text, set)).Keys,
-                Yaml.Mapping((key, Overrides.Study(scaled, set))))))],
-        };
+        return scaled with { Sets = [.. text.Sets.Select(ScaleSet)] };
 
+        WrittenSet ScaleSet(WrittenSet set)
+        {
+            YamlMapping originalKeys = StudyFormat.Key.Read(Overrides.Study(text, set)).Keys;
+            YamlMapping inheritedKeys = Yaml.Mapping((key, Overrides.Study(scaled, set)));
+            return set.With(Put(set.Sections, originalKeys, inheritedKeys));
+        }
+
+        // Writes each part's scaled original value into the mapping, unless that is the value in force already.
         YamlMapping Put(YamlMapping mapping, YamlMapping before, YamlMapping now) =>
             parts.Aggregate(mapping, (keys, part) =>
                 Multiply(part.QuantityIn(before), factor) is { } value
@@ -105,13 +120,19 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
                     : keys);
     }
 
-    private YamlNode? Multiply(YamlNode? value, double factor) =>
-        value is null or YamlScalar { Text: Field.None } ? null
-        : input.Field is Field<long> blocks && range.Kind is RangeKind.Blocks
-            ? Yaml.Word(blocks.TextOf(long.Max(1, (long)Math.Round(blocks.Read(value) * factor))))
-        : input.Field is Field<long> share
-            ? Yaml.Word(Scalars.Percent.TextOf(
-                long.Min(StudyFormat.Everything, (long)Math.Round(share.Read(value) * factor))))
-        : InputPath.Scaled(value,
-            time => SimDuration.FromMilliseconds((long)Math.Round(time.Nanoseconds / 1e6 * factor)));
+    /// <summary>Scales a number of blocks, a share or durations; null if the value is missing or <c>none</c>.</summary>
+    private YamlNode? Multiply(YamlNode? value, double factor)
+    {
+        if (value is null or YamlScalar { Text: Field.None }) return null;
+        if (input.Field is not Field<long> number)
+        {
+            return InputPath.Scaled(
+                value, time => SimDuration.FromMilliseconds((long)Math.Round(time.Nanoseconds / 1e6 * factor)));
+        }
+
+        long product = (long)Math.Round(number.Read(value) * factor);
+        return Yaml.Word(range.Kind is RangeKind.Blocks
+            ? number.TextOf(long.Max(1, product))
+            : Scalars.Percent.TextOf(long.Min(StudyFormat.Everything, product)));
+    }
 }

@@ -8,9 +8,7 @@ using FlowSim.Specs;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Estimates the share of execution nodes that diverge under <c>hcu</c>, from operator schedules.</summary>
-/// <remarks>After an unsafe order of upgrade events, a node executes every block from its stored state to the
-/// activation height under the new rules, and diverges if any of their chunks is affected. Schedules are sampled; the
-/// divergence probability per schedule is computed analytically.</remarks>
+/// <remarks>A schedule is the restarts, restores, joins and upgrades that a seed gives the nodes. If a node starts the new image on a state from before the activation, it executes every block from that state to the activation height under the new rules, and diverges if any of their chunks is affected. Schedules are sampled; the divergence probability per schedule is computed analytically.</remarks>
 internal sealed class ScheduleEstimator
 {
     private const int BatchSize = 4_096;
@@ -30,15 +28,15 @@ internal sealed class ScheduleEstimator
     /// <summary>The probability that t seconds of the chain have no affected chunk is exp(-hazard t).</summary>
     private readonly double hazard;
 
+    /// <summary>A buffer that is reused for each seed.</summary>
     private readonly List<ExpectedStart> exposed = [];
 
     private ScheduleEstimator(PlannedRun run)
     {
         (set, starts) = (run.Set.Name, new ExpectedStarts(run, isForEstimate: true));
         isUnsafe = starts.ByOrdering(IsUnsafe);
-        Upgrades.UpgradeSpec upgrade = run.Spec.Upgrade!;
-        double affected =
-            upgrade.Images[1].Behaviours.Sum(imageBehaviour => imageBehaviour.Behaviour.SensitivityPerBillion) / 1e9;
+        Upgrades.Image newImage = run.Spec.Upgrade!.Images[1];
+        double affected = newImage.Behaviours.Sum(entry => entry.Behaviour.SensitivityPerBillion) / 1e9;
         // Blocks per second, each with a system chunk. Offline leaders make the height lag behind the view.
         double blocks = PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set)
             / starts.Activation.TotalSeconds;
@@ -51,6 +49,7 @@ internal sealed class ScheduleEstimator
     {
         if (strategy != StrategySetup.Hcu) return false;
         WrittenStudy study = variant.Study;
+        // Each key of a study declares which of its values the estimate cannot model.
         if (InputList.InStudies.Any(input =>
             input.WrittenIn(study.Keys) is { SaysNothing: false } value && input.Field.PreventsEstimate(value)))
             return false;
@@ -120,8 +119,7 @@ internal sealed class ScheduleEstimator
                 (sum, squares) = (sum + share, squares + share * share);
             }
         }
-        while (schedules is { } wanted ? count < wanted
-            : StandardError() >= Precision * sum / count && count * starts.MeanCount < MaxStarts);
+        while (NeedsMoreSamples());
 
         return new ScheduleEstimate(set, sum / count, StandardError(), count,
         [
@@ -129,6 +127,10 @@ internal sealed class ScheduleEstimator
                 .Select(kind => new CauseShare(kind, byCause[(int)kind] / starts.Nodes / count))
                 .Where(causeShare => causeShare.Share > 0).OrderByDescending(causeShare => causeShare.Share),
         ]);
+
+        bool NeedsMoreSamples() => schedules is { } wanted
+            ? count < wanted
+            : StandardError() >= Precision * sum / count && count * starts.MeanCount < MaxStarts;
 
         double StandardError() => Math.Sqrt(Math.Max(0, squares - sum * sum / count)) / count;
     }
@@ -140,6 +142,7 @@ internal sealed class ScheduleEstimator
         foreach (ref readonly ExpectedStart start in CollectionsMarshal.AsSpan(starts.Under(seed)))
             if (isUnsafe(start)) exposed.Add(start);
 
+        // Order by node, and each node's starts by time.
         exposed.Sort(
             (start, other) => (start.Node, start.At, start.Kind).CompareTo((other.Node, other.At, other.Kind)));
         (double total, double correct, int node) = (0, 1, -1);

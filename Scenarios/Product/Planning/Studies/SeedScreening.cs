@@ -33,6 +33,7 @@ internal static class SeedScreening
     /// <summary>An event with at least this probability is common enough to need no screening.</summary>
     private const double CommonProbability = 0.2;
 
+    /// <summary>Above this probability, screening is refused.</summary>
     private const double MaxProbability = 0.99;
 
     /// <summary>Whether screening could have derived this seed from a seed below one million.</summary>
@@ -52,6 +53,7 @@ internal static class SeedScreening
         if (written.Max() >= Stride)
             throw cause.At.Error(Invariant($"with 'rare-cause', 'seeds' must be below {Stride:N0}; to repeat one ")
                 + "screened run, pass its seed to --seed");
+        // The rare cause is either a restart or restore, or else an unsafe order of upgrade events.
         if (!cause.IsOrderings) return ScreenForEvent(scenario, cause, written, more);
         (SeedStrata strata, ulong[] seeds) = OrderingStrata.Build(scenario, cause, written);
         return scenario with { Seeds = [.. seeds.Union(more)], HasBareSeed = false, Strata = strata };
@@ -64,6 +66,7 @@ internal static class SeedScreening
         EventScreen screen = screens.OfType<EventScreen>().FirstOrDefault() ?? throw cause.At.Error(
             $"this study has no {KeyOf(cause)}; add for instance '{KeyOf(cause)}: {{ every: 90d }}' beside "
             + "'rare-cause'");
+        // The chance of at least one event of a Poisson process. By default, a quarter as many seeds lack the event.
         double probability = 1 - DeterministicMath.Exp(-Math.Min(screen.ExpectedEvents, 100));
         int seedsWithout = cause.SeedsWithout ?? (written.Count + 3) / 4;
         Validate(cause, screen, probability, written, seedsWithout);
@@ -77,40 +80,54 @@ internal static class SeedScreening
 
         foreach ((ParameterSet set, EventScreen? ownScreen) in scenario.Sets.Zip(screens))
         {
-            if (ownScreen is null || Math.Abs(ownScreen.ExpectedEvents / screen.ExpectedEvents - 1) > 1e-9
-                || seeds.Exists(entry => ownScreen.IsDueUnder(entry.Seed) != (entry.Stratum == Stratum.WithCause)))
+            if (ownScreen is null || !AgreesOnStrata(ownScreen))
                 throw set.At.Error($"'rare-cause' screens the seeds once for all sets, but '{set.Name}' has other "
                     + $"{KeyOf(cause)} or other DKG periods than the rest; give all sets the same 'every', "
                     + "'phase' and 'across', or write a second scenario");
         }
 
         string occurs = RareCauseText.Occurrence(cause.Event, cause.Role, probability);
+        string rarityNote =
+            $"{occurs}, which is not rare; without 'rare-cause' the study also reports rates by case and role";
         return scenario with
         {
             Seeds = [.. seeds.Select(entry => entry.Seed).Union(more)],
             HasBareSeed = false,
             Strata = new SeedStrata(cause, probability, seeds.ToDictionary(entry => entry.Seed, seed => seed.Stratum)),
-            Notes = probability < CommonProbability ? scenario.Notes :
-            [
-                .. scenario.Notes,
-                $"{occurs}, which is not rare; without 'rare-cause' the study also reports rates by case and role",
-            ],
+            Notes = probability < CommonProbability ? scenario.Notes : [.. scenario.Notes, rarityNote],
         };
+
+        // Whether a set has the same event rate as the screened one, and the event under the same seeds.
+        bool AgreesOnStrata(EventScreen other)
+        {
+            if (Math.Abs(other.ExpectedEvents / screen.ExpectedEvents - 1) > 1e-9) return false;
+            return seeds.TrueForAll(entry => other.IsDueUnder(entry.Seed) == (entry.Stratum == Stratum.WithCause));
+        }
     }
 
     /// <summary>The lines that <c>plan</c> prints about the screening, if any.</summary>
     public static IEnumerable<string> Lines(Scenario scenario)
     {
         if (scenario.Strata is not { Cause: var cause } strata) yield break;
-        if (strata.Screening is { Strata.Count: var count } screening)
+        if (strata.Screening is { } screening)
         {
             foreach (string sentence in RareCauseText.Sentences(screening)) yield return sentence;
-            if (strata.Ordinary.Count is > 0 and var own)
-                yield return "Seeds by stratum: " + string.Join(", ", screening.Strata.Select(stratum =>
-                        Invariant($"{strata.LostNodes.Values.Count(stratum.LostNodes.Equals)}")))
-                    + Invariant($" (the file's {own}, and {strata.BySeed.Count - own} that fill up rare strata).");
-            else if (count > 1)
-                yield return Invariant($"Screened seeds: {strata.BySeed.Count / count} in each stratum.");
+            // Only proportional allocation keeps the file's seeds as an ordinary sample.
+            int keptSeeds = strata.Ordinary.Count;
+            if (keptSeeds > 0)
+            {
+                IEnumerable<string> counts = screening.Strata.Select(stratum =>
+                    Invariant($"{strata.LostNodes.Values.Count(stratum.LostNodes.Equals)}"));
+                int addedSeeds = strata.BySeed.Count - keptSeeds;
+                yield return $"Seeds by stratum: {string.Join(", ", counts)}"
+                    + Invariant($" (the file's {keptSeeds}, and {addedSeeds} that fill up rare strata).");
+            }
+            else if (screening.Strata.Count > 1)
+            {
+                int seedsPerStratum = strata.BySeed.Count / screening.Strata.Count;
+                yield return Invariant($"Screened seeds: {seedsPerStratum} in each stratum.");
+            }
+
             yield break;
         }
 

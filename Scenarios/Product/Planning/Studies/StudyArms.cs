@@ -10,6 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed record PlannedArm(StudyVariant Variant, StrategySetup Strategy, StudyArm Arm);
 
 /// <summary>Enumerates and names the arms of an upgrade study.</summary>
+/// <remarks>The study expands to a scenario in which each arm is a set, named <c>SET+STRATEGY+CELL</c> without the parts that do not vary. A cell is one combination of a sweep's levels. Users refer to an arm by its label, which differs from that name only in a grid.</remarks>
 internal static class StudyArms
 {
     /// <summary>
@@ -17,8 +18,11 @@ internal static class StudyArms
     /// </summary>
     /// <remarks>Those names include the share of affected chunks, so they cannot be used if a condition overrides the
     /// study's keys.</remarks>
-    public static bool IsGrid(WrittenScenario text) =>
-        text.Sets is [{ Study: null, Levels: [] }] && !text.StudyOverrides.Any();
+    public static bool IsGrid(WrittenScenario text)
+    {
+        bool hasOnePlainSet = text.Sets is [{ Study: null, Levels: [] }];
+        return hasOnePlainSet && !text.StudyOverrides.Any();
+    }
 
     /// <summary>All arms: by set, then strategy, then cell of the sweep.</summary>
     /// <exception cref="ScenarioException">There are too many arms.</exception>
@@ -36,8 +40,11 @@ internal static class StudyArms
                let name = alike[set.Key.TrimEnd('+')].Count() > 1 ? set.Key : set.Key.TrimEnd('+')
                from strategy in set.First().Study.Strategies
                from variant in set
-               select new PlannedArm(variant, strategy, IsGrid(text) ? Cell(text.Study!, variant.Network, strategy)
-                   : Arm(variant.Set, strategy, [hasSets ? name : "", namesStrategy ? strategy.Name : ""])),
+               let series = (string[])[hasSets ? name : "", namesStrategy ? strategy.Name : ""]
+               let arm = IsGrid(text)
+                   ? Cell(text.Study!, variant.Network, strategy)
+                   : Arm(variant.Set, strategy, series)
+               select new PlannedArm(variant, strategy, arm),
         ];
         RunLimits.ValidateArms(arms.Length, hasOrderings: false, text.Study!.At);
         return arms;
@@ -69,6 +76,7 @@ internal static class StudyArms
             Limits = limits,
         };
 
+        // Checks the bound with labels, which error messages show, and then replaces them with set names.
         WrittenLimit Resolved(WrittenLimit bound)
         {
             bound.Renamed(LabelOf).Check(text, [.. lines.Names, .. arms.Select(arm => arm.Label)]);
@@ -84,8 +92,7 @@ internal static class StudyArms
 
     private static string CellOf(WrittenSet set) => SweepFormat.NameOf(set.Levels);
 
-    /// <summary>The arm under the name that the grid gives its cell: by the share of chunks in the images' rules.
-    /// </summary>
+    /// <summary>An arm named as its cell in the grid: the strategy, "all" nodes, and the share of chunks that the images' rules change.</summary>
     private static StudyArm Cell(WrittenStudy study, StudyNetwork network, StrategySetup strategy)
     {
         bool hasRules = study.ShipsRules || network.Outdated.Count > 0;

@@ -5,7 +5,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>How a study's bug enters its plan, limits its time compression, and is described.</summary>
+/// <summary>Adds an upgrade study's bug to its plan, and derives the limits that the bug sets on time compression.</summary>
+/// <remarks>A bug may depend on whether a process is cold, that is, within its first blocks after a start. That number of blocks is the bug's memory.</remarks>
 internal static class StudyBugs
 {
     /// <summary>How many times as long as a bug's memory the time between process starts must stay. Compression
@@ -22,6 +23,7 @@ internal static class StudyBugs
     /// <exception cref="ScenarioException">The bug would begin after that height.</exception>
     public static UpgradePlan With(UpgradePlan plan, StudyBug bug, StudyClock clock, ulong? last)
     {
+        // Convert the real height to a simulated one, rounding up.
         long? from = (bug.From?.Height + clock.Factor - 1) / clock.Factor;
         if ((ulong?)from > last)
             throw bug.From!.Value.At.Error(Invariant($"the study's window ends at height {last * (ulong)clock.Factor}")
@@ -36,11 +38,12 @@ internal static class StudyBugs
         return faulty with { Old = faulty.Old.With("bugs", faulty.New.Find("bugs")) };
     }
 
-    /// <summary>The largest compression factors that preserve a bug's rates, with what must stay true.</summary>
+    /// <summary>The largest compression factors that preserve a bug's rates. Each has the reason in two parts, for the sentence "Subject must stay Predicate".</summary>
     public static IEnumerable<(long Factor, string Subject, string Predicate)> Limits(StudyVariant variant)
     {
         if (variant.Study.Change.Bug is not { ChunksAffected: > 0, Conditions.Spec: { } conditions } bug) yield break;
-        if (conditions is { SharePerMillion: not null, When: not ProcessAge.Cold })
+        bool isRandomInWarmProcess = conditions is { SharePerMillion: not null, When: not ProcessAge.Cold };
+        if (isRandomInWarmProcess)
         {
             yield return (StudyFormat.Everything / Sparseness / bug.ChunksAffected,
                 $"the share of simulated chunks on which the bug can go either way ({Share(bug)} in real time)",
@@ -58,7 +61,7 @@ internal static class StudyBugs
 
     private static string Share(StudyBug bug) => Scalars.Percent.TextOf(bug.ChunksAffected);
 
-    /// <summary>The intervals with which a bug's memory competes.</summary>
+    /// <summary>The real intervals that must stay long compared with a bug's memory; null for those that the study lacks.</summary>
     private static (string Name, SimDuration? Length)[] Intervals(StudyVariant variant)
     {
         (_, WrittenStudy study, StudyNetwork network) = variant;

@@ -10,12 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Chooses the factor by which an upgrade study compresses operator time, and compresses its durations.
 /// </summary>
-/// <remarks>Divergence depends on the order of operator events and the affected chunks between them. Dividing all
-/// operator times by k, with each chunk representing k chunks, preserves both. Protocol times do not shrink and so
-/// weigh k times more; k is limited to keep them short relative to every compressed interval. Downtimes shrink too,
-/// preserving the fraction of nodes offline at once, but not below the study's defaults. All arms use the smallest
-/// factor that any of them allows. A long time offline, or an old backup, also calls for compression. A short time
-/// offline does not prevent it.</remarks>
+/// <remarks>Divergence depends on the order of operator events and the affected chunks between them. Dividing all operator times by k, with each chunk representing k chunks, preserves both. Protocol times do not shrink and so weigh k times more; k is limited to keep them short relative to every compressed interval. Downtimes shrink too, preserving the fraction of nodes offline at once, but not below a floor, the study's defaults. All arms use the smallest factor that any of them allows. A long time offline, or an old backup, also calls for compression. A short time offline does not prevent it. The constructor chooses k, <see cref="Compressed"/> applies it to a study, and the other members convert between real and simulated time or explain the choice.</remarks>
 internal sealed class StudyClock
 {
     /// <summary>
@@ -59,11 +54,8 @@ internal sealed class StudyClock
         editsToCompress = WaitRules.EditsToCompress(text, variants);
         rollout = variants.Max(variant => variant.Waves.Length);
         HasRealDurations = rollout >= ShortestReal;
-        string? realTimeKey = InjectedFaults.FirstIn(text) is { } faultKey ? faultKey
-            : text.Sets.Any(set => set.LiveChangesIn(text).Count > 0)
-                || text.Conditions.Any(variant => variant.LiveChanges.Count > 0) ? SetConfigFormat.Name
-            : variants.Any(variant => variant.Network.PipelineSpec.Workload.Steps.Count > 0) ? "steps" : null;
-        if (realTimeKey is not null && written is ( > 1, var at))
+        string? realTimeKey = FindUncompressibleKey(text);
+        if (realTimeKey is not null && written is { Factor: > 1, At: var at })
             throw at.Error(
                 $"the entries of '{realTimeKey}' act on the protocol's clock and cannot be compressed; write "
                 + $"'time-compression: 1', or remove '{realTimeKey}'");
@@ -80,9 +72,9 @@ internal sealed class StudyClock
         if (realTimeKey is not null)
             limits = [new(1, $"'{realTimeKey}' cannot be compressed") { Remedy = $"remove '{realTimeKey}'" },
                 .. limits];
-        (CompressionLimit, bool)? ofLongWaits =
+        (CompressionLimit Limit, bool KeepsRollout)? ofLongWaits =
             StudyOutages.Longest(variants) >= ShortestReal ? ChooseForLongOutages(limits) : ChooseForOldBackups(limits);
-        (limit, KeepsRollout) = ofLongWaits ?? (limits.MinBy(entry => entry.Factor)!, false);
+        (limit, KeepsRollout) = ofLongWaits ?? (limits.MinBy(entry => entry.Factor)!, KeepsRollout: false);
         HasLongTimes = HasRealDurations || ofLongWaits is not null;
         Factor = written?.Factor ?? (HasLongTimes ? limit.Factor : 1);
         RestoreTail = BackupAges.Followed(variants, rollout, Factor);
@@ -102,8 +94,7 @@ internal sealed class StudyClock
     /// too short for the factor that the outages or backups need.</summary>
     public bool KeepsRollout { get; }
 
-    /// <summary>The real length of the longest rollout if it is long enough to compress; otherwise null. The schedule
-    /// then uses fractions of this length, so its real times are the same at every allowed factor.</summary>
+    /// <summary>The real length of the longest rollout if it is long enough to compress; otherwise null, as for runs stored by release 0.2.0. The schedule then uses fractions of this length, so its real times are the same at every allowed factor.</summary>
     public SimDuration? CompressibleRollout => !OldPlanning.HasFirstStudies && !KeepsRollout
         && rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
 
@@ -137,6 +128,7 @@ internal sealed class StudyClock
             + $"stand for {StudyText.Interval(Real(down))} and {StudyText.Interval(Real(swap))}.";
     }
 
+    /// <summary>Warnings that the factor biases results, or leaves the runs slow.</summary>
     public IEnumerable<string> Notes
     {
         get
@@ -223,16 +215,20 @@ internal sealed class StudyClock
     {
         (WrittenStudy study, StudyWaves waves) = (variant.Study, variant.Waves);
         if (Factor == 1) return study;
-        WrittenStudy shortened = StudyFormat.Key.Read(InputList.InStudies
-            .Where(path => path.Field.CompressedDownTo is not null)
-            .Aggregate(study.Keys, Shortened).Find(StudyFormat.Key.Key)!);
-        var intervals = CompressionLimits.Intervals(variant)
-            .Where(entry => !KeepsRollout || entry.Input.Names[0] is not CompressionLimit.Rollout);
-        WrittenStudy divided = StudyFormat.Key.Read(intervals.Aggregate(shortened.Keys, (keys, entry) =>
-            InputPath.Scaled(entry.Value, Simulated) is var value && entry.Input.Field.Shape.Takes(value)
-                ? entry.Input.Put(keys, Yaml.At(study.At, value))
-                : throw FactorTooLarge($"only {FlowText.Format(value)} for {entry.Input.Field.CompressedAs}"))
-            .Find(StudyFormat.Key.Key)!);
+        // First shorten the delays that have a floor, then divide the intervals.
+        WrittenStudy shortened = ReadStudy(InputList.InStudies.Where(path => path.Field.CompressedDownTo is not null)
+            .Aggregate(study.Keys, Shortened));
+        YamlMapping keys = shortened.Keys;
+        foreach ((InputPath input, YamlNode real) in CompressionLimits.Intervals(variant))
+        {
+            if (KeepsRollout && input.Names[0] is CompressionLimit.Rollout) continue;
+            YamlNode value = InputPath.Scaled(real, Simulated);
+            if (!input.Field.Shape.Takes(value))
+                throw FactorTooLarge($"only {FlowText.Format(value)} for {input.Field.CompressedAs}");
+            keys = input.Put(keys, Yaml.At(study.At, value));
+        }
+
+        WrittenStudy divided = ReadStudy(keys);
         divided = divided with
         {
             Strategies = study.Strategies,
@@ -250,6 +246,8 @@ internal sealed class StudyClock
             throw FactorTooLarge(
                 $"{StudyText.Format(over)} for the rollout, whose restarts take {StudyText.Format(min)}");
         return divided with { Rollout = divided.Rollout with { Over = (SimDuration.Max(over, min), study.At) } };
+
+        static WrittenStudy ReadStudy(YamlMapping root) => StudyFormat.Key.Read(root.Find(StudyFormat.Key.Key)!);
     }
 
     public static SimDuration Milliseconds(SimDuration time) =>
@@ -259,9 +257,12 @@ internal sealed class StudyClock
 
     /// <summary>Whether compression distorts the ratios between the parameter sets' operator delays. It does if their
     /// medians differ and the shortest would fall below <paramref name="min"/>.</summary>
-    private bool IsOutOfScale(Func<OperatorSpec, Quantiles> time, SimDuration min) =>
-        Factor > 1 && variants.Select(variant => Median(time(OperatorsOf(variant.Study)))).Distinct().ToArray()
-            is { Length: > 1 } times && Simulated(times.Min()) < min;
+    private bool IsOutOfScale(Func<OperatorSpec, Quantiles> time, SimDuration min)
+    {
+        if (Factor <= 1) return false;
+        SimDuration[] medians = [.. variants.Select(variant => Median(time(OperatorsOf(variant.Study)))).Distinct()];
+        return medians.Length > 1 && Simulated(medians.Min()) < min;
+    }
 
     public static SimDuration Median(Quantiles time) => Milliseconds(
         new SimDuration(time.Value(ulong.MaxValue / 2) + SimDuration.NanosecondsPerMillisecond / 2));
@@ -270,6 +271,15 @@ internal sealed class StudyClock
     /// delay.</summary>
     public static SimDuration AtLeast(SimDuration time, Quantiles quantiles, SimDuration min) =>
         Median(quantiles) > min ? time.Times(min.Nanoseconds, Median(quantiles).Nanoseconds) : time;
+
+    /// <summary>The first key with faults, live changes or load steps, which act on the protocol's clock.</summary>
+    private string? FindUncompressibleKey(WrittenScenario text)
+    {
+        if (InjectedFaults.FirstIn(text) is { } faultKey) return faultKey;
+        if (text.Sets.Any(set => set.LiveChangesIn(text).Count > 0)
+            || text.Conditions.Any(variant => variant.LiveChanges.Count > 0)) return SetConfigFormat.Name;
+        return variants.Any(variant => variant.Network.PipelineSpec.Workload.Steps.Count > 0) ? "steps" : null;
+    }
 
     private IEnumerable<CompressionLimit> ListLimits(StudyVariant variant) =>
         new CompressionLimits(variant, rollout, minDowntime, minSwapDelay).All();
@@ -285,6 +295,7 @@ internal sealed class StudyClock
         bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
         CompressionLimit[] binding = [.. limits.Where(candidate => !(isIncidental && candidate.LimitsRollout))];
         int wanted = blocks.Append(enough).Min(block => block.Factor);
+        // The factor that brings the longest outage down to an hour suffices, though `wanted` is preferred.
         long needed = long.Min(wanted, (longest.Nanoseconds - 1) / ShortestReal.Nanoseconds + 1);
         if (written is null && binding.Where(candidate => candidate.Factor < needed)
             .MinBy(candidate => candidate.Factor) is { } strictest)
@@ -307,8 +318,7 @@ internal sealed class StudyClock
         return (keepsRollout || !HasRealDurations ? chosen : usual, keepsRollout);
     }
 
-    /// <summary>The same if some backups are so old that they fit into a run only with more compression; otherwise
-    /// null.</summary>
+    /// <summary>The limit if old backups fit only with more compression, and whether the rollout is kept; otherwise null.</summary>
     private (CompressionLimit, bool)? ChooseForOldBackups(CompressionLimit[] limits)
     {
         bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
@@ -341,20 +351,23 @@ internal sealed class StudyClock
             .OrderBy(entry => entry.Item2.Factor)];
         ((string slowest, CompressionLimit least), (string fastest, CompressionLimit most)) = (sets[0], sets[^1]);
         if (least.Factor != Factor || least.Needs is null || most.Factor < Separation * Factor) return null;
+        string backupAdvice = least.Needs?.Input is "backup-age"
+            ? $", or vary how far a node is behind by '{RestartFormat.ForAlias}', with '{RestartFormat.Example}'" : "";
         return $"each run simulates over {StudyText.Span(StudySchedule.Seconds(Simulated(rollout)))}, which is slow: "
             + Invariant($"all sets share one compression factor, and '{slowest}' allows {Factor} where '{fastest}' ")
             + Invariant($"allows {most.Factor}, as {least.Why}; move the short values to a scenario with a shorter ")
-            + "'over'" + (least.Needs?.Input is not "backup-age" ? ""
-                : $", or vary how far a node is behind by '{RestartFormat.ForAlias}', with '{RestartFormat.Example}'");
+            + $"'over'{backupAdvice}";
     }
 
     /// <summary>Divides a distribution's durations by the factor, but not below the minimum median.</summary>
-    private YamlMapping Shortened(YamlMapping keys, InputPath delay) =>
-        delay.ValueIn(keys) is { } node and not YamlScalar { Text: Field.None }
-        && Distributions.OfLongDurations.Read(node) is var time && FloorOf(delay) is var min && Median(time) > min
-            ? delay.Put(keys, InputPath.Scaled(node,
-                duration => Milliseconds(SimDuration.Max(Simulated(duration), AtLeast(duration, time, min)))))
-            : keys;
+    private YamlMapping Shortened(YamlMapping keys, InputPath delay)
+    {
+        if (delay.ValueIn(keys) is not { } node || node is YamlScalar { Text: Field.None }) return keys;
+        (Quantiles time, SimDuration floor) = (Distributions.OfLongDurations.Read(node), FloorOf(delay));
+        if (Median(time) <= floor) return keys;
+        return delay.Put(keys, InputPath.Scaled(node,
+            duration => Milliseconds(SimDuration.Max(Simulated(duration), AtLeast(duration, time, floor)))));
+    }
 
     /// <summary>The median below which compression does not take a delay. Downtimes are not compressed at all if
     /// outages, or the pause at the height, are measured in real time.</summary>

@@ -5,15 +5,14 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>A key whose default in an upgrade study differs from its default in other scenarios.</summary>
 /// <param name="Path">The key in the expanded scenario.</param>
-/// <param name="InStudy">The study's default.</param>
-/// <param name="Otherwise">The other default, unless the profile has one.</param>
+/// <param name="InStudy">The default in an upgrade study.</param>
+/// <param name="Otherwise">The default in other scenarios, unless the profile sets one.</param>
 internal sealed record StudyDefault(string Path, string InStudy, string Otherwise)
 {
-    /// <summary>The study's own key for it; null if a study takes <see cref="Path"/>, or no key.</summary>
+    /// <summary>The key under <c>upgrade-study</c> that sets it; null if there is no such key.</summary>
     public string? StudyPath { get; init; }
 
-    /// <summary>Whether it shortens the waiting for epochs or operators. The others follow from the written nodes, pair
-    /// the arms, or concern the exit code.</summary>
+    /// <summary>Whether the study's default shortens a wait for epochs or operators. Only those are listed in a plan.</summary>
     public bool IsWaiting { get; init; } = true;
 }
 
@@ -40,8 +39,7 @@ internal static class StudyDefaults
         new("may-halt", "true without 'expect'", "false") { IsWaiting = false },
     ];
 
-    /// <summary>A sentence with each wait that a study shortens, and that its file leaves alone; none without any.
-    /// </summary>
+    /// <summary>One sentence that lists the waits that the study shortens and the file does not set, as in "safety-threshold 20 (1000)"; empty if there are none.</summary>
     /// <param name="expanded">The scenario that the study expands to.</param>
     public static IEnumerable<string> Changed(WrittenScenario text, Profile profile, YamlMapping expanded)
     {
@@ -68,7 +66,7 @@ internal static class StudyDefaults
     private static bool IsWritten(WrittenScenario text, string path) => KeyPath.Values(text.Source!, path).Any()
         || text.Sets.All(set => KeyPath.Values(set.Sections, path).Any());
 
-    /// <summary>The key, with its section if it means little without.</summary>
+    /// <summary>The last part of the key's path, except that <c>views</c> keeps its section, as in <c>epoch.views</c>.</summary>
     private static string NameOf(StudyDefault studyDefault) =>
         studyDefault.Path.Split('.') is [.., var section, "views"]
             ? $"{section}.views" : studyDefault.Path.Split('.')[^1];

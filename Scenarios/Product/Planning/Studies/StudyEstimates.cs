@@ -7,8 +7,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Caches the schedule-based divergence estimates of a scenario's arms and their sensitivity to its inputs.
-/// </summary>
+/// <summary>Caches the divergence estimates that <see cref="ScheduleEstimator"/> computes without runs, for each arm (a strategy under one set) of an upgrade study, and how much each of the study's inputs changes them.</summary>
 internal sealed class StudyEstimates
 {
     /// <summary>
@@ -55,8 +54,11 @@ internal sealed class StudyEstimates
         return [.. All.Select(estimate => ReferenceEquals(estimate, first) ? Ranked(estimate) : estimate)];
     }
 
-    private ScheduleEstimate Ranked(ScheduleEstimate estimate) => scenario.StudySource is not { } source ? estimate
-        : estimate with { Inputs = effects.GetOrAdd(estimate.Set, _ => EffectsOn(estimate, source)) };
+    private ScheduleEstimate Ranked(ScheduleEstimate estimate)
+    {
+        if (scenario.StudySource is not { } source) return estimate;
+        return estimate with { Inputs = effects.GetOrAdd(estimate.Set, _ => EffectsOn(estimate, source)) };
+    }
 
     /// <summary>
     /// Measures how an estimate changes when each study input is varied from the parameter set's value. All variations
@@ -67,17 +69,20 @@ internal sealed class StudyEstimates
         (int arm, SourceFiles files) = (ArmOf(estimate.Set), SourceFiles.Unpack(source.Files));
         // Expectations and limits may name grid cells, which no longer exist once a set has overrides.
         WrittenScenario text = source.Text with { Expectations = [], Limits = [] };
-        return
-        [
-            .. text.Assumed.Concat(StudyInputs.Select(text, source.Profile, files, source.Sets[arm]))
-                .Select(input => new InputEffect(input.Name.Text, input.Label,
-                    [.. input.Instead.Select(other => LevelOf(input, other)).OfType<InputLevel>()])
-                { IsCapped = input.IsCapped })
-                .Where(effect => effect.Levels.Count > 0).OrderByDescending(effect => effect.Span(estimate.Share)),
-        ];
+        IEnumerable<Assumption> inputs =
+            text.Assumed.Concat(StudyInputs.Select(text, source.Profile, files, source.Sets[arm]));
+        return [.. inputs.Select(EffectOf).Where(effect => effect.Levels.Count > 0)
+            .OrderByDescending(effect => effect.Span(estimate.Share))];
+
+        InputEffect EffectOf(Assumption input)
+        {
+            InputLevel[] levels = [.. input.Instead.Select(other => LevelOf(input, other)).OfType<InputLevel>()];
+            return new InputEffect(input.Name.Text, input.Label, levels) { IsCapped = input.IsCapped };
+        }
 
         InputLevel? LevelOf(Assumption input, ModelVariant other)
         {
+            // Skip the file's assumptions that change no key of the study.
             if (other is { IsInput: false, Study: null }) return null;
             try
             {
@@ -85,6 +90,7 @@ internal sealed class StudyEstimates
                 Scenario varied = other.IsInput
                     ? resolver.Resolve(StudyInputs.Applied(text, other, source.Sets[arm]), variantName: null)
                     : resolver.Resolve(text, ScenarioVariants.NameOf((input.Name.Text, other.Name.Text)));
+                // Skip an assumption that this arm's set overrides.
                 if (varied.Variant is not null && varied.Cancelled.Any(cancelled => ArmOf(cancelled.Set) == arm))
                     return null;
                 return ScheduleEstimator.Estimate(varied, arm, estimate.Schedules) is { Share: var share }

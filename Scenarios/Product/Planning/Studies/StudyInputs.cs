@@ -6,10 +6,7 @@ using static FlowSim.Scenarios.Reading.Yaml;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Generates a lower and a higher value of each upgrade study input, for sensitivity analysis.</summary>
-/// <remarks>
-/// Rates, fractions and ages are unmeasured and vary tenfold; operator delays vary threefold. Unlike variants under
-/// <c>assumed</c>, each value gets its own study timeline, so the base case's runs are unchanged.
-/// </remarks>
+/// <remarks>Rates, fractions and ages are unmeasured and vary tenfold; operator delays vary threefold. Each input becomes an <see cref="Assumption"/>, whose alternatives (<c>Instead</c>) are those values. Unlike variants under <c>assumed</c>, each value gets its own study timeline, so the base case's runs are unchanged.</remarks>
 internal sealed class StudyInputs
 {
     /// <summary>The longest time before activation at which a study may put the new image on disk.</summary>
@@ -33,11 +30,15 @@ internal sealed class StudyInputs
         WrittenScenario text, Profile profile, SourceFiles files, WrittenSet? set = null)
     {
         if (text.Study is null) return [];
-        List<StudyVariant> sets = StudyVariant.AllOf(text, profile, files, [])[..text.Sets.Count];
+        // The list begins with each set in the base case.
+        List<StudyVariant> sets = StudyVariant.AllOf(text, profile, files, wanted: [])[..text.Sets.Count];
         StudyVariant variant = sets.First(studyVariant => set is null || ReferenceEquals(studyVariant.Set, set));
-        return [.. new StudyInputs(text, set is null ? text.Study : variant.Study, variant).All(set is null ? sets : [])
-            .ExceptBy(new ScenarioVariants(text, profile).Assumed.Select(assumption => assumption.Name.Text),
-                assumption => assumption.Name.Text)];
+        IEnumerable<Assumption> inputs = set is null
+            ? new StudyInputs(text, text.Study, variant).All(sets)
+            : new StudyInputs(text, variant.Study, variant).All(sets: []);
+        IEnumerable<string> assumedNames =
+            new ScenarioVariants(text, profile).Assumed.Select(assumption => assumption.Name.Text);
+        return [.. inputs.ExceptBy(assumedNames, assumption => assumption.Name.Text)];
     }
 
     /// <summary>Returns the scenario with one input changed.</summary>
@@ -77,6 +78,7 @@ internal sealed class StudyInputs
                 continue;
             IEnumerable<Level>? levels = Levels(input, range.Kind, range.Factor);
             Assumption common = CreateAssumption(range.Name, range.Label, input.Path, levels ?? []);
+            // If the sets differ in the input, each one's value is scaled instead. The common values stay selectable by name.
             ScaledInput perSet = new(input, sets);
             ModelVariant[]? scaled = perSet.IsNeeded(study) ? [.. perSet.Variants(common.Instead)] : null;
             if (levels is null && scaled is null or []) continue;
@@ -85,7 +87,7 @@ internal sealed class StudyInputs
                 Instead = scaled ?? common.Instead,
                 Unlisted = scaled is null ? [] : common.Instead,
                 IsCapped = range.Kind is RangeKind.BackupAge && study.RestoreRate?.OldestBackup.Times(range.Factor)
-                    is { } oldest && oldest > BackupAges.HeldUncompressed(variant.Waves.Length),
+                    > BackupAges.HeldUncompressed(variant.Waves.Length),
             };
         }
 
@@ -93,10 +95,13 @@ internal sealed class StudyInputs
             VaryExecutionNodes());
     }
 
-    private Assumption CreateAssumption(string name, string label, string path, IEnumerable<Level> levels) =>
-        new(Word(name), "it is an input of the study", [.. levels.Select(level =>
-            Variant(level.Name, Mapping().Put(At(study.At, level.Value), path.Split('.')), level.Phrase))])
-        { Label = label };
+    private Assumption CreateAssumption(string name, string label, string path, IEnumerable<Level> levels)
+    {
+        return new(Word(name), "it is an input of the study", [.. levels.Select(ToVariant)]) { Label = label };
+
+        ModelVariant ToVariant(Level level) =>
+            Variant(level.Name, Mapping().Put(At(study.At, level.Value), path.Split('.')), level.Phrase);
+    }
 
     /// <summary>An input's alternative values; null if it belongs to a procedure that the study lacks.</summary>
     private IEnumerable<Level>? Levels(InputPath input, RangeKind kind, int factor) => (kind, ValueOf(input)) switch
@@ -104,26 +109,34 @@ internal sealed class StudyInputs
         (RangeKind.BackupAge, _) => VaryAges(factor),
         (RangeKind.Joiners, _) => VaryJoiners(factor),
         (RangeKind.VerifierPeriod, _) => study.TimesVerifiers ? VaryPeriods(factor) : null,
-        (RangeKind.Blocks, _) => study.Change.Bug?.Memory is > 0 and var memory ? VaryBlocks(memory, factor) : null,
-        (RangeKind.Staging, _) => study.Rollout.Staged is not { } staged ? [LevelOf(variant.Waves.Length)] :
-        [
-            new Level("none", "without staging", SimDuration.Zero),
-            .. staged < Month ? [LevelOf(SimDuration.Min(staged.Times(factor), Month))] : (Level[])[],
-        ],
+        (RangeKind.Blocks, _) => study.Change.Bug is { Memory: > 0 } bug ? VaryBlocks(bug.Memory, factor) : null,
+        (RangeKind.Staging, _) => VaryStaging(factor),
         (_, null or YamlScalar { Text: Field.None }) => kind is RangeKind.Plain ? null : [],
         (RangeKind.Rate, var every) => VaryIntervals(RestoreFormat.Interval.Read(every), factor),
-        (RangeKind.Images, _) =>
-            from image in ((string Name, long Old)[])[("new", 0), ("old", StudyFormat.Everything)]
-            where study.Joiners is { } joiners && joiners.OnOldImage != image.Old
-            select new Level(image.Name, $"if all are {image.Name}", Scalars.Percent.TextOf(image.Old)),
-        (_, var value) when input.Field is Field<long> =>
-            from own in (long[])[ShareFormat.Share.Read(value)]
-            from share in (long[])[long.Max(1, own / factor), long.Min(own * factor, StudyFormat.Everything)]
-            where own > 0 && share != own
-            let percent = Scalars.Percent.TextOf(share)
-            select new Level(percent, $"at {percent}", percent),
+        (RangeKind.Images, _) => VaryJoinerImages(),
+        (_, var share) when input.Field is Field<long> => VaryShare(ShareFormat.Share.Read(share), factor),
         (_, var time) => VaryDuration(input.WrittenIn(study.Keys) ?? At(study.At, Median(time))!, factor),
     };
+
+    /// <summary>No staging and earlier staging; if the study has none, staging one rollout length ahead.</summary>
+    private List<Level> VaryStaging(int factor)
+    {
+        if (study.Rollout.Staged is not { } staged) return [LevelOf(variant.Waves.Length)];
+        List<Level> levels = [new Level("none", "without staging", SimDuration.Zero)];
+        if (staged < Month) levels.Add(LevelOf(SimDuration.Min(staged.Times(factor), Month)));
+        return levels;
+    }
+
+    private IEnumerable<Level> VaryJoinerImages() =>
+        from image in ((string Name, long OldShare)[])[("new", 0), ("old", StudyFormat.Everything)]
+        where study.Joiners is { } joiners && joiners.OnOldImage != image.OldShare
+        select new Level(image.Name, $"if all are {image.Name}", Scalars.Percent.TextOf(image.OldShare));
+
+    private static IEnumerable<Level> VaryShare(long own, int factor) =>
+        from share in (long[])[long.Max(1, own / factor), long.Min(own * factor, StudyFormat.Everything)]
+        where own > 0 && share != own
+        let percent = Scalars.Percent.TextOf(share)
+        select new Level(percent, $"at {percent}", percent);
 
     private static IEnumerable<Level> VaryBlocks(long own, int factor) =>
         from blocks in (long[])[long.Max(1, own / factor), long.Min(own * factor, BugConditionFormat.LongestMemory)]
@@ -137,14 +150,14 @@ internal sealed class StudyInputs
 
     /// <summary>A longer and a shorter mean interval; the shorter is limited so that nodes stay mostly online.
     /// </summary>
-    private IEnumerable<Level> VaryIntervals(SimDuration every, int factor) =>
-        from time in (SimDuration[])
-        [
-            every.Times(factor), SimDuration.Min(every, SimDuration.Max(
-                Divide(every, factor), StudySchedule.Seconds(ScheduleEstimator.ShortestInterval(variant.Network)))),
-        ]
-        where time != every
-        select new Level($"every-{NameOf(time)}", $"at one in {TextOf(time)}", time);
+    private IEnumerable<Level> VaryIntervals(SimDuration every, int factor)
+    {
+        SimDuration floor = StudySchedule.Seconds(ScheduleEstimator.ShortestInterval(variant.Network));
+        SimDuration shorter = SimDuration.Min(every, SimDuration.Max(Divide(every, factor), floor));
+        return from time in (SimDuration[])[every.Times(factor), shorter]
+               where time != every
+               select new Level($"every-{NameOf(time)}", $"at one in {TextOf(time)}", time);
+    }
 
     /// <summary>
     /// A younger and an older range of backup ages. The older is capped at what the observation window covers.
@@ -207,9 +220,12 @@ internal sealed class StudyInputs
         (long)Math.Round(Distributions.OfLongDurations.Read(time).Value(ulong.MaxValue / 2) / 1e6));
 
     /// <summary>Divides a duration, rounding to whole seconds unless the result is below one.</summary>
-    private static SimDuration Divide(SimDuration time, int parts) => time.Times(1, parts) is var part
-        && part.TotalSeconds >= 1 ? SimDuration.FromSeconds((long)Math.Round(part.TotalSeconds))
-        : StudyClock.Milliseconds(part);
+    private static SimDuration Divide(SimDuration time, int parts)
+    {
+        SimDuration part = time.Times(1, parts);
+        if (part.TotalSeconds < 1) return StudyClock.Milliseconds(part);
+        return SimDuration.FromSeconds((long)Math.Round(part.TotalSeconds));
+    }
 
     private static Level LevelOf(SimDuration time) => new(NameOf(time), $"at {TextOf(time)}", time);
 
@@ -224,7 +240,7 @@ internal sealed class StudyInputs
     };
 
     /// <summary>An alternative value of a study input.</summary>
-    /// <param name="Phrase">See <see cref="ModelVariant.Phrase"/>.</param>
+    /// <param name="Phrase">The value in a sentence, such as "at 5 min" or "without staging".</param>
     /// <param name="Value">The key's value.</param>
     private sealed record Level(string Name, string Phrase, object Value);
 }

@@ -7,8 +7,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The network of an upgrade study, including which nodes join later. Scenario keys override the profile.
-/// </summary>
+/// <summary>The network of an upgrade study in one parameter set: its nodes, which of them join later, upgrade early or stay outdated, its <c>pipeline</c> section, and the times that the schedule must allow for restarts.</summary>
+/// <remarks>It reads the profile and the scenario's overrides itself, as the study is not yet an ordinary scenario. The times are the worst over all conditions and both images.</remarks>
 internal sealed class StudyNetwork
 {
     /// <summary>The intended collection cluster size: four nodes keep a quorum while one restarts.</summary>
@@ -33,22 +33,20 @@ internal sealed class StudyNetwork
         (this.text, this.profile, Nodes) = (text, profile, nodes);
         TargetView = Read(EpochFormat.Section, ModelFormat.Epoch, text, profile).TargetView;
 
-        DkgPhase = TargetView.Times(
-            (profile.Model.Find(ModelFormat.Protocol.Key) as YamlMapping)?.Find("dkg-phase-views") is { } views
-                ? Scalars.Whole(1, long.MaxValue).Read(views)
-                : 0);
+        YamlNode? phaseViews = (profile.Model.Find(ModelFormat.Protocol.Key) as YamlMapping)?.Find("dkg-phase-views");
+        DkgPhase = TargetView.Times(phaseViews is null ? 0 : Scalars.Whole(1, long.MaxValue).Read(phaseViews));
 
         PipelineSpec smallest = Layers.Read(
             PipelineFormat.Section, text.At, PipelineOfProfile, PipelineWith(study, clusters: 1), set.Pipeline).Spec;
         Joiners = [.. NodesFormat.Roles.SelectMany(role => PickJoiners(role.Role, smallest, study.Joiners))];
         (Early, Outdated) = PickEarlyAndOutdated(study.Procedure);
-        Pipeline =
-            PipelineWith(study, long.Clamp(Founders(Role.Collection).Length / ClusterSize, 1, ClustersInProfile ?? 1));
-        WrittenPipeline merged = PipelineOf(set, null);
+        long clusters = long.Clamp(Founders(Role.Collection).Length / ClusterSize, 1, ClustersInProfile ?? 1);
+        Pipeline = PipelineWith(study, clusters);
+        WrittenPipeline merged = PipelineOf(set, condition: null);
         PipelineSpec = merged.Spec;
         HasUnequalNodes = merged.NodeSwitches.SelectMany(entry => entry.Switches.Entries)
             .Any(entry => OwnSwitchesFormat.ReaderOf(entry) is Role.Collection or Role.Execution);
-        (PipelineSpec Pipeline, ProcessingSpec Work)[] inBaseCase = CostsIn(null, set, study);
+        (PipelineSpec Pipeline, ProcessingSpec Work)[] inBaseCase = CostsIn(condition: null, set, study);
         (PipelineSpec Pipeline, ProcessingSpec Work)[] costs =
         [
             .. text.Conditions.Where(ChangesCosts)
@@ -57,6 +55,7 @@ internal sealed class StudyNetwork
         ];
         LoadState = costs.Max(cost => Long(cost.Pipeline.LoadTime(cost.Work)));
         LoadsAtStart = costs.Any(cost => cost.Pipeline.Execution.Ledger is LedgerPlace.InProcess);
+        // In runs stored by old releases, a ledger service kept its state through a restore.
         if (study.Restores is not null && !OldPlanning.RestoresWithoutLoading)
             serviceLoad = costs.Max(cost => Long(cost.Work.LoadState));
         Reload = inBaseCase[0].Work.LoadState;
@@ -110,7 +109,7 @@ internal sealed class StudyNetwork
     /// <summary>The time that the plan allows for an execution node to load its state.</summary>
     public SimDuration LoadState { get; }
 
-    /// <summary>The same after a restore, when a ledger service loads it too.</summary>
+    /// <summary>The time that the plan allows for loading the state after a restore, when a ledger service must load it too.</summary>
     public SimDuration LoadRestored => SimDuration.Max(LoadState, serviceLoad.Times(1, Factor));
 
     /// <summary>Whether some execution nodes have no ledger service, and so load their state at every start.</summary>
@@ -203,7 +202,7 @@ internal sealed class StudyNetwork
         return Layers.Read(PipelineFormat.Section, text.At, lower, set.Pipeline, lists.Find(key));
     }
 
-    /// <summary>The execution nodes' settings under a condition, with the processing times of either image.</summary>
+    /// <summary>Every combination of an execution node's settings and an image's processing times, under a condition. The first has the default settings and the old image.</summary>
     private (PipelineSpec Spec, ProcessingSpec)[] CostsIn(ModelVariant? condition, WrittenSet set, WrittenStudy study)
     {
         string costs = ModelFormat.Processing.Key;
@@ -224,6 +223,7 @@ internal sealed class StudyNetwork
     public static SimDuration ExecutionTime(Access.Workload load, ProcessingSpec work, SimDuration view)
     {
         const int Points = 100;
+        // Averages the quantiles at the midpoints of 100 equal parts.
         static SimDuration Mean(Quantiles time) => new(Enumerable.Range(0, Points)
             .Sum(point => time.Value(ulong.MaxValue / (2 * Points) * (ulong)(2 * point + 1)) / Points));
         SimDuration perThousandSeconds = Mean(work.ExecuteTransaction).Times(load.CallsPerThousandSeconds);
@@ -241,6 +241,7 @@ internal sealed class StudyNetwork
         bool hasLoad = KeyPath.Values(profile.Model, "pipeline.workload.rate").Any();
         YamlNode? node = Yaml.At(study.At, Yaml.Mapping(("clusters", keepsClusters ? ClustersInProfile : clusters),
             ("workload", hasLoad ? null : Yaml.Mapping(("rate", AssumedRate)))));
+        // Runs stored by old releases have that release's layers instead.
         YamlNode?[] lower = StudyMigration.Pipeline(
             study.At, clusters, ProfileName.IsPath(text.Profile.Text) ? PipelineOfProfile : null) ?? [node];
         return Layers.Merged(PipelineFormat.Section, text.At, [.. lower, text.Model.Find(ModelFormat.Pipeline.Key)]);

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Warnings about upgrade study settings that bias its results, or do less than they seem to.</summary>
 internal static class StudyNotes
 {
-    /// <summary>The notes on a study, deduplicated across its variants.</summary>
+    /// <summary>The notes on a study, each once. The variants are the study in each parameter set; they share one clock and period, so the first stands for all there.</summary>
     public static IEnumerable<string> Describe(IReadOnlyList<UncompressedStudy> variants) =>
     [
         .. variants[0].Clock.Notes, .. Once(variants, study => [.. study.Network.Notes, .. study.Waves.Notes]),
@@ -37,14 +37,17 @@ internal static class StudyNotes
     {
         Scenario[] studies = [.. runs.Select(run => run.Scenario).DistinctBy(scenario => scenario.Name)
             .Where(scenario => scenario is { Variant: null, Arms.Count: > 0 })];
-        string[] names = [.. studies.Where(scenario => studies.Any(other =>
-                (scenario.Question == other.Question || scenario.Nodes.SequenceEqual(other.Nodes))
-                && ObservationOf(scenario) != ObservationOf(other)))
-            .Select(scenario => scenario.Name)];
+        string[] names = [.. studies
+            .Where(study => studies.Any(other =>
+                AreSimilar(study, other) && ObservationOf(study) != ObservationOf(other)))
+            .Select(study => study.Name)];
         if (names.Length > 0)
             yield return $"the rates of {Words.List(names)} are not comparable, as their divergence windows or time "
                 + "compression differ; for a paired comparison, write one scenario with 'sets', as 'flowsim new "
                 + "safeguards' does";
+
+        static bool AreSimilar(Scenario study, Scenario other) =>
+            study.Question == other.Question || study.Nodes.SequenceEqual(other.Nodes);
 
         static (SimTime, SimTime, int?) ObservationOf(Scenario study) =>
             (study.DivergenceWindow!.From, study.DivergenceWindow.Until, study.Compression?.Factor);
@@ -59,27 +62,30 @@ internal static class StudyNotes
     {
         bool IsWeak(Func<WrittenStudy, bool> has, Func<WrittenStudy, bool> works) =>
             studies.Any(has) && !studies.Where(has).Any(works);
-        if (IsWeak(study => study.Rollout.Canary is not null,
-            study => !study.Strategies.Contains(StrategySetup.Hcu)
+        if (IsWeak(has: study => study.Rollout.Canary is not null,
+            works: study => !study.Strategies.Contains(StrategySetup.Hcu)
                 || study.Strategies.Any(setup => setup.RollsOutExecution)))
             yield return "under hcu, execution and verification nodes change their image only at the height, so no "
                 + "'canary' executes the new rules, and none can prevent a divergence";
-        if (IsWeak(study => study.Rollout.Soak > SimDuration.Zero, study => study.HasWaves))
+        if (IsWeak(has: study => study.Rollout.Soak > SimDuration.Zero, works: study => study.HasWaves))
             yield return "'soak' only delays the activation, as this study has no waves";
-        if (IsWeak(study => study is { HasWaves: true, Rollout: { Gate: not null, Canary: null } },
-            study => study.GoesOneByOne || study.Rollout.Due.Count > 1))
+        if (IsWeak(has: study => study is { HasWaves: true, Rollout: { Gate: not null, Canary: null } },
+            works: HasSeveralWaves))
             yield return "'gate' holds back the next wave, and this study has at most one";
-        else if (IsWeak(study => study.HasWaves && study.Rollout.Gate == RolloutGate.OwnResult,
-            study => study.HasWavesOf(Role.Execution)))
+        else if (IsWeak(has: study => study.HasWaves && study.Rollout.Gate == RolloutGate.OwnResult,
+            works: study => study.HasWavesOf(Role.Execution)))
             yield return "'gate: own-result' compares only execution nodes in waves, and this study has none, so it "
                 + "acts as 'gate: true'";
+
+        static bool HasSeveralWaves(WrittenStudy study) => study.GoesOneByOne || study.Rollout.Due.Count > 1;
     }
 
     private static IEnumerable<Note> NeverReady(UncompressedStudy real)
     {
         bool hasOldJoiners = real.Study.Joiners?.OnOldImage > 0
             && real.Network.Joiners.Any(node => node.Role == Role.Consensus);
-        if (real.Study.Strategies.Contains(StrategySetup.WhenReady) && (hasOldJoiners || real.Study.Rollout.Never > 0))
+        bool mayMissWave = real.Study.Rollout.Never > 0;
+        if (real.Study.Strategies.Contains(StrategySetup.WhenReady) && (hasOldJoiners || mayMissWave))
             yield return new Note("never ready", "under when-ready, consensus nodes that miss their wave or join with "
                 + "the old image can keep the version from ever activating, and such a run has no divergence from "
                 + "the change; check 'upgrades-passed' before comparing its rates");

@@ -7,8 +7,7 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The rules for the outages of an upgrade study (<c>restarts</c> with <c>for</c>): how their length affects
 /// the compression and the schedule, and how they are described.</summary>
-/// <remarks>An outage is compressed exactly, without a floor, so that a returning node replays as many affected chunks
-/// as it would in real time.</remarks>
+/// <remarks><c>for</c> is the time offline, and <c>of</c> selects the nodes. <c>Every</c> is the mean time online between outages, or null for a single outage that ends at the activation. Restarts are ordinary if they affect all nodes with the usual downtime. An outage is compressed exactly, without a floor, so that a returning node replays as many affected chunks as it would in real time.</remarks>
 internal static class StudyOutages
 {
     /// <summary>A shorter time offline does not lower the compression factor any further.</summary>
@@ -45,6 +44,7 @@ internal static class StudyOutages
         bool upgradesScripts = network.PipelineSpec.Workload.ScriptsPerMillion > 0
             && study.Rollout.RolesInWaves(StrategySetup.Hcu).Contains(Role.Access);
         return study.Strategies.All(setup => setup == StrategySetup.Hcu) && !upgradesScripts
+            // Old releases derived the age of backups from the rollout's length.
             && (study.Restores is null || !OldPlanning.CutsBackups)
             && study is { Joiners: null, Change: { Bug: null, Rules: null }, Procedure.Outdated: null }
             && study.Rollout is { CrossesSwitchover: false, TestsLiveness: false, Canary: null, Never: 0 }
@@ -78,10 +78,13 @@ internal static class StudyOutages
     /// <summary>How long a run continues after the last node has gone offline: for its return, for catching up, which
     /// takes up to a quarter of the time offline, and for its upgrade at the height.</summary>
     /// <param name="variant">The study in simulated time.</param>
-    public static SimDuration Overtime(StudyVariant variant) =>
-        variant.Study.Restarts is not { For: { } offline, Every: var every } ? SimDuration.Zero
-        : StudySchedule.Seconds((every is null ? SimDuration.Zero : offline) + offline.Times(1, 4)
+    public static SimDuration Overtime(StudyVariant variant)
+    {
+        if (variant.Study.Restarts is not { For: { } offline } restarts) return SimDuration.Zero;
+        SimDuration untilReturn = restarts.Every is null ? SimDuration.Zero : offline;
+        return StudySchedule.Seconds(untilReturn + offline.Times(1, 4)
             + variant.Network.SwapDelay + variant.Network.LoadState.Times(2) + DivergenceWindow.FollowUp);
+    }
 
     /// <summary>How long a consensus node is offline on average within a period, apart from its upgrade.</summary>
     public static SimDuration ConsensusOffline(StudyVariant variant, SimDuration period)
@@ -139,8 +142,7 @@ internal static class StudyOutages
                 + $"{RestartFormat.OncePerUpgrade}' under 'restarts'");
     }
 
-    /// <summary>The default primary metrics of a study in which every set has the same exposed starts, after different
-    /// times offline; otherwise null. Only the risk of those starts can differ then.</summary>
+    /// <summary>The default primary metrics of a study in which the same execution nodes return once with the new image in every set, after different times offline; otherwise null. Only the risk that they diverge can differ then.</summary>
     public static IReadOnlyList<string>? RiskMetrics(WrittenStudy[] all)
     {
         if (!all.All(IsExposedOnlyByOneReturn)) return null;
@@ -162,8 +164,10 @@ internal static class StudyOutages
         int all = variant.Network.CountOf(role);
         if (variant.Study.Restarts?.Nodes is not ({ } selector, _)) return all;
         if (selector.Role is { } other && other != role) return 0;
-        int matching = selector.Names is not { } names ? all : variant.Network.Nodes.Count(node =>
-            node.Role == role && names.Any(name => Reading.Suggestions.IsSame(name.Text, node.Name)));
+        int matching = selector.Names is { } names
+            ? variant.Network.Nodes.Count(node =>
+                node.Role == role && names.Any(name => Reading.Suggestions.IsSame(name.Text, node.Name)))
+            : all;
         long? ofShare = selector.SharePerMillion * (selector.Role is null ? variant.Network.Nodes.Count : matching)
             / StudyFormat.Everything;
         return (int)long.Min(matching, selector.Count ?? ofShare ?? matching);
@@ -188,8 +192,11 @@ internal static class StudyOutages
         };
     }
 
-    public static string? Image(WrittenStudy study) => !study.ChoosesImage ? null
-        : study.Restarts!.ReturnsWithNewImage ? "with the new image"
-        : study.Rollout.Staged is null ? "with the old image"
-        : "with the staged image";
+    /// <summary>Says with which image a node returns from an outage; null if <c>returns-with</c> does not decide that.</summary>
+    public static string? Image(WrittenStudy study)
+    {
+        if (!study.ChoosesImage) return null;
+        if (study.Restarts!.ReturnsWithNewImage) return "with the new image";
+        return study.Rollout.Staged is null ? "with the old image" : "with the staged image";
+    }
 }

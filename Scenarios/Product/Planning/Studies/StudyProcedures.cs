@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>What a study refuses and assumes with a user's procedure.</summary>
+/// <summary>Validates and describes an upgrade study with a procedure: a user's C# code that upgrades the nodes. Under <c>hcu</c> it starts at the upgrade height (<c>OwnAtHeight</c>); under other strategies it replaces the waves (<c>OwnWaves</c>).</summary>
 internal static class StudyProcedures
 {
     /// <summary>Rejects the keys that would upgrade the procedure's nodes too, or predict what it does.</summary>
@@ -15,6 +15,7 @@ internal static class StudyProcedures
         if (study.OwnAtHeight is null) return;
         if (study.Drain is not null)
             throw at.Error("the procedure and the drain would upgrade the same nodes; write 'drain: none' beside it");
+        // A maximum version (IsCapped) stops the verification nodes, as does their own stop at the height.
         if (study.IsCapped || study.Procedure.SelfStopAt is not null)
             throw at.Error("a procedure restarts the verification nodes, but here they stop by themselves; write "
                 + (study.IsCapped ? "'max-version: false'" : "'verifiers: by-operator'") + " beside it");
@@ -41,7 +42,7 @@ internal static class StudyProcedures
     {
         if (variant.Study.OwnAtHeight is { } procedure)
             yield return $"Under hcu, the procedure '{procedure.Code.Name}' has {StudyText.Interval(procedure.Time)} "
-                + $"from the " + "height to upgrade the execution and verification nodes.";
+                + "from the height to upgrade the execution and verification nodes.";
         if (variant.Study.OwnWaves is { } waves)
             yield return $"The procedure '{waves.Code.Name}' replaces the waves, with their canaries and offline "
                 + $"limit, and has {StudyText.Interval(waves.Within ?? variant.Waves.Length)}.";

@@ -21,7 +21,10 @@ internal static class StudyRules
         const string Why = "'upgrade-study' places epochs and activation by the target view time";
         CruiseControlConfig cruise = read.Set.Parameters.CruiseControl;
         SourcePosition epoch = written.Find(ModelFormat.Epoch.Key)!.At;
-        SourcePosition at = read.Text.Sets.Count > 1 && read.Text.Sets.Any(set => set.Parameters.Entries.Count > 0)
+        // Errors point to the set if the sets have their own parameters, and otherwise to the scenario's.
+        bool setsHaveParameters =
+            read.Text.Sets.Count > 1 && read.Text.Sets.Any(set => set.Parameters.Entries.Count > 0);
+        SourcePosition at = setsHaveParameters
             ? read.Set.At
             : (written.Find(ModelFormat.Parameters.Key) ?? written.Find("sets"))?.At ?? epoch;
         if (!cruise.Enabled)

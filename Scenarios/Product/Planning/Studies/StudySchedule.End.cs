@@ -2,33 +2,39 @@ using FlowSim.Analysis.Comparison;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The part of the timeline after the observation window.</summary>
+/// <summary>The part of an upgrade study's timeline after the observation window: how long runs continue so that offline nodes return and load their state. StudySchedule.cs has the main timeline, and each of its <c>variants</c> is the study in one parameter set.</summary>
 internal sealed partial class StudySchedule
 {
     /// <summary>The longest time that nodes need to return from their time offline; zero without one.</summary>
     public SimDuration Overtime => variants.Max(StudyOutages.Overtime);
 
-    /// <summary>How long runs wait for the last restarted or restored node to load its state and catch up.</summary>
-    public SimDuration Reloading => Seconds(variants.Max(variant =>
-        variant.Network.LoadRestored - (LoadsAtRandom(variant) ? SimDuration.Zero : variant.Network.LoadState))
-            .Times(5, 4));
+    /// <summary>How long runs wait for the last restarted or restored node to load its state, plus 25 % to catch up.</summary>
+    public SimDuration Reloading => Seconds(variants.Max(ExtraLoadTime).Times(5, 4));
 
     /// <summary>Whether a random restart makes a node load its state for longer than runs follow a window.</summary>
     public bool HasLongRestarts =>
         variants.Any(variant => LoadsAtRandom(variant) && variant.Study.RestartsEvery is not null);
 
-    /// <summary>Until when runs wait for nodes that went offline before a time.</summary>
-    /// <remarks>A single outage ends at the activation, so its node mostly returns while the window is open.</remarks>
+    /// <summary>The time by which all nodes that went offline before the window's end are back.</summary>
     public SimDuration WithOvertime(SimDuration until) => variants.Max(variant =>
-        variant.Study.Restarts is { Every: null } && !OldPlanning.AddsOvertimeAlways
+    {
+        // A single outage ends at the activation, so its overtime counts from then, except in runs of old releases.
+        bool hasSingleOutage = variant.Study.Restarts is { Every: null };
+        return hasSingleOutage && !OldPlanning.AddsOvertimeAlways
             ? SimDuration.Max(until, ActivatedAt(variant) + StudyOutages.Overtime(variant))
-            : until + StudyOutages.Overtime(variant));
+            : until + StudyOutages.Overtime(variant);
+    });
 
     /// <summary>The earliest end of a run whose window closes at a time.</summary>
     public SimDuration EndAfter(SimDuration until) =>
         Seconds(WithOvertime(until) + Reloading + Pause + TimeOf(LongestMemory) + DivergenceWindow.FollowUp);
 
+    /// <summary>The time to load a restored state. An ordinary load is subtracted, unless random events make one that outlasts the follow-up.</summary>
+    private static SimDuration ExtraLoadTime(StudyVariant variant) =>
+        variant.Network.LoadRestored - (LoadsAtRandom(variant) ? SimDuration.Zero : variant.Network.LoadState);
+
+    /// <summary>Whether random restarts or restores make a node load its state for longer than the follow-up, the fixed time for which runs continue after the window. Old releases did not wait for that.</summary>
     private static bool LoadsAtRandom(StudyVariant variant) => !OldPlanning.EndsWhileLoading
         && variant.Network.LoadState > DivergenceWindow.FollowUp
-        && variant.Study is not { RestartsEvery: null, Restores: null };
+        && (variant.Study.RestartsEvery is not null || variant.Study.Restores is not null);
 }

@@ -3,11 +3,13 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The part of the timeline before the first wave.</summary>
+/// <summary>Plans the lead: the part of an upgrade study's timeline before the first wave. StudySchedule.cs has the rest.</summary>
+/// <remarks>The lead gives backups time to age and images time to be staged, and holds the first epoch transition if the study needs one. A rollout crosses a switchover if the epoch ends halfway through it; otherwise the epoch ends before the waves. The lead starts as the shortest or a proportional one, and joiners and outages then lengthen it.</remarks>
 internal sealed partial class StudySchedule
 {
     /// <summary>The real time for backups to age, so that the first node with the new image can restore the oldest.
     /// </summary>
+    /// <remarks>Old releases allowed none for a rollout of under an hour.</remarks>
     private SimDuration BackupLead =>
         clock.HasRealDurations || !OldPlanning.CutsBackups ? clock.RestoreTail : SimDuration.Zero;
 
@@ -26,16 +28,16 @@ internal sealed partial class StudySchedule
             early = SimDuration.Max(early, LongestRollout);
         SimDuration history =
             Seconds(SimDuration.Max(SimDuration.Zero, clock.Simulated(BackupLead) + early - LongestRollout));
-        SimDuration setup = SimDuration.Max(Scaled(12), history - Seconds(dkg));
-        if (!HasSwitchover)
-            return new Lead(setup, 0, 0, Seconds(SimDuration.Max(history, seal + seal + TimeOf(SafetyThreshold))));
+        SimDuration setup = SimDuration.Max(ShortestStaking, history - Seconds(dkg));
+        if (!HasSwitchover) return WithoutSwitchover(setup, Seconds(SimDuration.Max(history, ShortestNotice)));
         long earlier = RoundViews(ViewsIn(setup + transition));
         SimDuration afterEarlier = TimeOf(earlier) + seal;
         if (LongestCrossing(variant => variant.Waves.Length) is not { } crossing)
-            return new Lead(setup, earlier, 0, Seconds(afterEarlier));
+            return new Lead(setup, earlier, CrossedEpoch: 0, Seconds(afterEarlier));
         SimDuration within = canaryLead + LongestRollout - crossing.Times(1, 2);
-        long crossed = RoundViews(ViewsIn(
-            SimDuration.Max(setup + transition, (AllCross ? setup + dkg + seal : afterEarlier) + within)));
+        // The waves wait for the end of the DKG, and for the earlier switchover if some set has one.
+        SimDuration earliestWaves = AllCross ? setup + dkg + seal : afterEarlier;
+        long crossed = RoundViews(ViewsIn(SimDuration.Max(setup + transition, earliestWaves + within)));
         return new Lead(setup, earlier, crossed, Seconds(TimeOf(crossed) - within));
     }
 
@@ -46,13 +48,12 @@ internal sealed partial class StudySchedule
     /// <param name="rollout">The rollout's real length.</param>
     private Lead ProportionalLead(SimDuration rollout)
     {
-        SimDuration history = BackupLead + SimDuration.Max(
-            SimDuration.Zero,
-            SimDuration.Max(variants.Max(variant => variant.Real.Study.Rollout.Staged) ?? SimDuration.Zero,
-                clock.Real(RestartLead)) - rollout);
+        SimDuration staging = variants.Max(variant => variant.Real.Study.Rollout.Staged) ?? SimDuration.Zero;
+        SimDuration early = SimDuration.Max(staging, clock.Real(RestartLead));
+        SimDuration history = BackupLead + SimDuration.Max(SimDuration.Zero, early - rollout);
         SimDuration until = clock.Exact(SimDuration.Max(history, rollout.Times(1, HasSwitchover ? 3 : 10)));
-        if (!HasSwitchover) return new Lead(until, 0, 0, SimDuration.Max(until, seal + seal + TimeOf(SafetyThreshold)));
-        SimDuration setup = SimDuration.Max(Scaled(12), until - clock.Exact(rollout.Times(3, 10)));
+        if (!HasSwitchover) return WithoutSwitchover(until, SimDuration.Max(until, ShortestNotice));
+        SimDuration setup = SimDuration.Max(ShortestStaking, until - clock.Exact(rollout.Times(3, 10)));
         until = SimDuration.Max(until, setup + seal + (AllCross ? TimeOf(3 * dkgPhaseViews) : transition));
         SimDuration crossing = LongestCrossing(variant => variant.Real.Waves.Length) ?? rollout;
         return new Lead(setup, EpochUntil(until - seal),
@@ -60,6 +61,15 @@ internal sealed partial class StudySchedule
 
         long EpochUntil(SimDuration switchover) => RoundViews(ViewsIn(SimDuration.Max(setup + transition, switchover)));
     }
+
+    /// <summary>The shortest staking phase, after which the first setup phase begins.</summary>
+    private SimDuration ShortestStaking => Scaled(12);
+
+    /// <summary>The shortest lead: two seals and the safety threshold.</summary>
+    private SimDuration ShortestNotice => seal + seal + TimeOf(SafetyThreshold);
+
+    private static Lead WithoutSwitchover(SimDuration setup, SimDuration until) =>
+        new(setup, EarlierEpoch: 0, CrossedEpoch: 0, until);
 
     /// <summary>Postpones all steps, so that the longest outage fits in before them.</summary>
     private Lead WithOutages(Lead usual)
@@ -85,7 +95,7 @@ internal sealed partial class StudySchedule
                 + $"rollout come before the activation; write 'before: {StudyText.Format(min)}' or more");
 
         SimDuration ahead = clock.Exact(before) - waves;
-        SimDuration until = SimDuration.Max(usual.Until, Seconds(Scaled(12) + ahead));
+        SimDuration until = SimDuration.Max(usual.Until, Seconds(ShortestStaking + ahead));
         long earlier = RoundViews(ViewsIn(until - ahead + transition));
         long crossed = long.Max(earlier, RoundViews(usual.CrossedEpoch + ViewsIn(until - usual.Until)));
         return new Lead(until - ahead, earlier, crossed, until);
@@ -110,8 +120,8 @@ internal sealed partial class StudySchedule
 
     /// <summary>The schedule before the first wave.</summary>
     /// <param name="FirstSetup">When the setup phase of epoch 0 begins.</param>
-    /// <param name="EarlierEpoch">Views of epoch 0 if it ends before the waves.</param>
-    /// <param name="CrossedEpoch">Views of epoch 0 if it ends during the longest rollout's waves.</param>
+    /// <param name="EarlierEpoch">Views of epoch 0 if it ends before the waves; 0 without a switchover.</param>
+    /// <param name="CrossedEpoch">Views of epoch 0 if it ends during the longest rollout's waves; 0 if not planned.</param>
     /// <param name="Until">When the first node of any arm may be upgraded.</param>
     private sealed record Lead(SimDuration FirstSetup, long EarlierEpoch, long CrossedEpoch, SimDuration Until);
 }

@@ -4,10 +4,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>How a spork enters a study's plan, what it rules out, and what it assumes.</summary>
-/// <remarks>The network is stopped during a spork's preparation. So all runs and their window last longer by that
-/// pause, but the window gains no blocks, and no arm gains random restarts or restores. Every arm is thus judged on as
-/// much of a running network as in a study without a spork, and meets the clients' load for the same time.</remarks>
+/// <summary>Validates, plans and describes the <c>spork</c> strategy of an upgrade study. A spork stops all nodes and restarts the network from a new root snapshot.</summary>
+/// <remarks>The network is stopped while the snapshot is prepared. The runs of all strategies, and their observation window, last longer by that pause, but gain no observed blocks and no random restarts or restores. So every strategy is judged on as much running time as in a study without a spork, and gets the same client load.</remarks>
 internal static class StudySporks
 {
     /// <summary>Rejects the keys that cannot apply to a spork.</summary>
@@ -40,12 +38,15 @@ internal static class StudySporks
     public static SimDuration Pause(WrittenStudy study, StudyClock clock) =>
         study.HasSpork ? clock.Simulated(study.SporkPreparation) : SimDuration.Zero;
 
-    /// <summary>The plan with its rollouts, which can only stage the image, as operators' actions. A spork takes no
-    /// rollouts.</summary>
-    public static UpgradePlan WithStaging(UpgradePlan plan) => (plan with { Rollouts = [] }).With("mistakes",
-        plan.Rollouts.Select(staging => Yaml.Mapping(("act", ActFormat.Stage), ("of", staging.Nodes),
-            ("at", StudyText.Format(staging.From)), ("image", staging.Image))));
+    /// <summary>Replaces the rollouts, which a spork does not allow, with operator actions that put the image on disk. Such one-off actions are listed under <c>mistakes</c>.</summary>
+    public static UpgradePlan WithStaging(UpgradePlan plan)
+    {
+        IEnumerable<YamlMapping> actions = plan.Rollouts.Select(staging => Yaml.Mapping(("act", ActFormat.Stage),
+            ("of", staging.Nodes), ("at", StudyText.Format(staging.From)), ("image", staging.Image)));
+        return (plan with { Rollouts = [] }).With("mistakes", actions);
+    }
 
+    /// <summary>The sentences on the spork for the report's list of assumptions; empty without a spork.</summary>
     public static IEnumerable<AssumptionRow> Assumptions(PerSet<StudyVariant> all)
     {
         if (all.Time(variant => variant.Study.HasSpork ? variant.Study.SporkPreparation : null) is not { } time)
@@ -56,7 +57,7 @@ internal static class StudySporks
         yield return "All runs last longer by the wait for the snapshot, which the observed period leaves out.";
     }
 
-    /// <summary>What a reader needs beyond the <see cref="Assumptions"/>.</summary>
+    /// <summary>Further sentences on the spork, for the study's detailed description.</summary>
     public static IEnumerable<string> Details(UncompressedStudy real)
     {
         WrittenStudy[] sporked = [.. real.All.Where(study => study.HasSpork)];

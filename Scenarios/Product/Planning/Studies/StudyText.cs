@@ -25,12 +25,12 @@ internal static class StudyText
         _ => Span(time),
     };
 
-    /// <summary>A drain's window and hazards, as a clause.</summary>
+    /// <summary>Describes a drain, in which execution nodes wait for the verification nodes to upgrade, and its mishaps.</summary>
     public static string Format(Drain drain) =>
         $"verification nodes restart within {Interval(drain.Window)} of the last old block's seal, and then execution "
         + $"nodes upgrade{string.Concat(Hazards(drain).Select(hazard => $"; {hazard}"))}";
 
-    /// <summary>What goes wrong in a drain, as clauses.</summary>
+    /// <summary>One clause for each kind of mishap in a drain, such as "1 verification node is 5 min late".</summary>
     public static IEnumerable<string> Hazards(Drain drain)
     {
         const string Changed = "if governance changes the boundary";
@@ -46,9 +46,11 @@ internal static class StudyText
         return all.Where(hazard => hazard.Count > 0).Select(entry => Words.Count(entry.Count, entry.One, entry.Many));
     }
 
+    /// <summary>The mean time between a node's restarts if all nodes restart with the usual downtime; otherwise null.</summary>
     public static SimDuration? OrdinaryRestarts(WrittenStudy study) =>
         study.Restarts is { IsOrdinary: true, Every: var every } ? every : null;
 
+    /// <summary>Lists the roles that have nodes, as in "1 execution node and 2 verification nodes".</summary>
     public static string Some(NodeCounts counts) => Words.List([.. NodeCounts.Roles.Where(role => counts.Get(role) > 0)
         .Select(role => Words.Count(counts.Get(role), $"{NodesFormat.NameOf(role)} node"))]);
 }

@@ -8,6 +8,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <remarks>Each wave gets a time slot of equal length, within which its nodes are back online, and then its soak time.
 /// Roles are independent, so a strategy that skips a role changes no other node's wave or time. Canaries get an extra
 /// slot before the waves; this changes no wave's nodes or time.
+/// <c>rollout.Due</c> has one entry per wave: the cumulative share of each role that is upgraded after it. The key <c>over</c> sets the time for all slots.
 /// <para>Execution nodes that go one by one have no slots: each follows the one before. They set the rollout's length,
 /// with the verification nodes if those come first or last, and the other roles' slots divide it.</para></remarks>
 internal sealed class StudyWaves
@@ -17,6 +18,7 @@ internal sealed class StudyWaves
     private readonly WrittenStudy study;
     private readonly StudyRollout rollout;
     private readonly StudyNetwork network;
+    /// <summary>A user's procedure that replaces the waves; null for none.</summary>
     private readonly WrittenProcedure? writtenProcedure;
     private readonly Dictionary<Role, RoleWaves> roles;
 
@@ -108,10 +110,10 @@ internal sealed class StudyWaves
         }
     }
 
-    /// <summary>The time for all slots.</summary>
+    /// <summary>The time for all slots, without soak times: the value of <c>over</c> that is in effect.</summary>
     public SimDuration Over { get; }
 
-    /// <summary>The rollout without a wait that is only implied.</summary>
+    /// <summary>The rollout without waiting for nodes to catch up, unless <c>wait-for</c> asks for that.</summary>
     private StudyRollout AsWritten =>
         rollout.IsWaitWritten ? rollout : rollout with { WaitsForCatchUp = false, LeavesTimeToLoad = false };
 
@@ -128,18 +130,20 @@ internal sealed class StudyWaves
     /// The rollouts of a strategy: one per role that is upgraded before activation, then any that only stage the image
     /// on disk.
     /// </summary>
-    public PlannedRollout[] Rollouts(StrategySetup strategy, StudyTimes schedule) =>
-    [
-        .. ListRestartRollouts(strategy, schedule.WavesFrom),
-        .. rollout.RolesUnder(strategy).Where(_ => schedule.StagedAt is not null)
-            .Select(role => new PlannedRollout("new", FoundersOf(role), schedule.StagedAt!.Value, Window: null)),
-    ];
+    public PlannedRollout[] Rollouts(StrategySetup strategy, StudyTimes schedule)
+    {
+        IEnumerable<PlannedRollout> restarts = ListRestartRollouts(strategy, schedule.WavesFrom);
+        if (schedule.StagedAt is not { } stagedAt) return [.. restarts];
+        return [.. restarts, .. rollout.RolesUnder(strategy)
+            .Select(role => new PlannedRollout("new", FoundersOf(role), stagedAt, Window: null))];
+    }
 
     private static int FirstWaveOf(RoleWaves role) => role.Used.Count > 0 ? role.Used[0] : 0;
 
     private RoleWaves PlanRole(Role role, StudyRollout settings) =>
         new(role, settings, network, study.HasWavesOf(role));
 
+    /// <summary>The role that needs the longest slots; among equals, the one with the most batches.</summary>
     private RoleWaves FindSlowest(StudyRollout settings) =>
         rollout.Roles.Listed.Select(role => PlanRole(role, settings)).MaxBy(role => (role.MinSlot, role.Batches))!;
 
@@ -234,6 +238,7 @@ internal sealed class StudyWaves
         if (used.Count > 0) yield return new Wave.Rest(soak);
     }
 
+    /// <summary>A node selector for a role, without its joiners and outdated nodes.</summary>
     private YamlMapping FoundersOf(Role role) => Yaml.Mapping(("role", NodesFormat.NameOf(role)),
         ("except", network.Joiners.Concat(network.Outdated).Where(node => node.Role == role)
             .Select(node => Yaml.Quoted(node.Name))));

@@ -21,8 +21,7 @@ internal sealed record UncompressedStudy(StudyVariant Variant, StudySchedule Sim
 
     public SimDuration WavesFrom => StudySchedule.Seconds(Clock.Real(Simulated.TimesOf(Variant).WavesFrom));
 
-    /// <summary>The time that the simulated waves stand for, which is longer than written where compression does not
-    /// shorten all of it.</summary>
+    /// <summary>The real time that the simulated waves stand for. It is longer than written if compression left the rollout at its default length, or if nodes go one by one, as their restarts shrink less than other times.</summary>
     public SimDuration WavesLength =>
         Clock.KeepsRollout || Waves.OneByOne is not null ? Clock.Real(Variant.Waves.Length) : Waves.Length;
 

@@ -6,7 +6,7 @@ using static FlowSim.Scenarios.Planning.StudyText;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Describes a study's waves and soak times as they are simulated.</summary>
+/// <summary>Describes an upgrade study's rollout in sentences, in real time. Waves either get time slots of equal length, or upgrade the execution nodes one by one. The soak time is the pause after a wave, and canaries are nodes that upgrade before the first one.</summary>
 internal static class WaveText
 {
     /// <summary>The sentences on the waves and their times.</summary>
@@ -18,8 +18,9 @@ internal static class WaveText
             : CompressionText.Range(SimTime.Zero + real.WavesFrom, SimTime.Zero + end);
         string count = waves.OneByOne is { } single ? $"{Words.Count(single.Sizes.Count, "wave")} of execution nodes"
             : Words.Count(rollout.Due.Count, "wave");
-        yield return $"Rollout: {count} from {period}{(waves.OneByOne is null ? "" : " at the latest")}"
-            + (rollout.CrossesSwitchover ? ", across an epoch switchover." : ".");
+        string upperBound = waves.OneByOne is null ? "" : " at the latest";
+        string switchover = rollout.CrossesSwitchover ? ", across an epoch switchover" : "";
+        yield return $"Rollout: {count} from {period}{upperBound}{switchover}.";
         foreach (string sentence in waves.OneByOne is null ? InSlots(real) : OneByOne(real, waves.OneByOne))
             yield return sentence;
     }
@@ -33,8 +34,9 @@ internal static class WaveText
         {
             string canaries = canary.Count > 0 ? Words.Count(canary.Count, "node")
                 : Scalars.Percent.TextOf(canary.Share);
-            yield return $"Before it, {canaries} of each role get{(canary.Count == 1 ? "s" : "")} the image as canaries"
-                + (CanaryPauses(real) is { } pauses ? $", with a soak time of {pauses}." : ".");
+            string verb = canary.Count == 1 ? "gets" : "get";
+            string soak = CanaryPauses(real) is { } pauses ? $", with a soak time of {pauses}" : "";
+            yield return $"Before it, {canaries} of each role {verb} the image as canaries{soak}.";
         }
 
         bool isCareful = rollout.Gate is not null || rollout.Canary is not null || rollout.Soak > SimDuration.Zero;
@@ -69,9 +71,9 @@ internal static class WaveText
         yield return execution.Sizes.All(size => size == 1) ? "Each wave has one node."
             : $"The waves have {Numbers(execution.Sizes)} nodes.";
         string after = rollout.Soak > SimDuration.Zero ? $"{Interval(rollout.Soak)} after" : "as soon as";
-        yield return $"The next wave begins {after} the last upgraded node has "
-            + (waves.Get(Role.Execution).WaitsForCatchUp ? "caught up" : "started")
-            + (rollout.Gate == RolloutGate.OwnResult ? ", but not before its result can be compared." : ".");
+        string awaited = waves.Get(Role.Execution).WaitsForCatchUp ? "caught up" : "started";
+        string gate = rollout.Gate == RolloutGate.OwnResult ? ", but not before its result can be compared" : "";
+        yield return $"The next wave begins {after} the last upgraded node has {awaited}{gate}.";
         yield return $"The schedule allows up to {Interval(real.Clock.Real(simulated.OneByOne!.WaveLength))} for a "
             + "wave.";
         string shares = Words.Count(rollout.Due.Count, "wave");
@@ -81,8 +83,7 @@ internal static class WaveText
                 + $"these take {Span(real.Clock.Real(simulated.VerifierLength))}.";
         if (waves.Alongside.Count > 0)
             yield return MetricFormatter.Capitalized(Words.List([.. waves.Alongside.Select(NodesFormat.NameOf)]))
-                + " nodes "
-                + $"have {shares} spread over the whole time, without a soak time.";
+                + $" nodes have {shares} spread over the whole time, without a soak time.";
     }
 
     private static string Numbers(IEnumerable<int> sizes) =>

@@ -11,10 +11,8 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Simulates the candidate models: a profile, each alternative to its assumptions, and each level of the
-/// unknown flags and gains.</summary>
-/// <remarks>Consensus nodes alone, as no other role affects block intervals. The profile and the scenario are written
-/// to files, so that users can inspect and run them.</remarks>
+/// <summary>Simulates the candidate models among which <c>flowsim fit</c> chooses. Each differs from a base model in one thing: an alternative to one of the profile's assumptions, or another level of an unknown flag or gain.</summary>
+/// <remarks>Alternatives run as model variants of one scenario, and levels as the sets of a second. Only consensus nodes are simulated, as no other role affects block intervals. The profile and the scenarios are written to files, so that users can inspect and run them.</remarks>
 /// <param name="measured">What the data show without simulation.</param>
 /// <param name="seeds">Runs of each model.</param>
 /// <param name="options">Run options; their file is the generated scenario.</param>
@@ -62,51 +60,74 @@ internal sealed class CandidateModels(
         NodeParameters parameters, IReadOnlyList<int> baseChoices, bool needsRuns, CancellationToken cancel)
     {
         YamlMapping sections = KeepConsensusSections(profile);
-        if (sections.Find("assumed") is not YamlList { Items.Count: > 0 and var assumptionCount })
+        int assumptionCount = (sections.Find("assumed") as YamlList)?.Items.Count ?? 0;
+        if (assumptionCount == 0)
             throw new ScenarioException("--profile: this profile has no assumption that these data could test; list "
                 + "alternatives for its network or processing times under 'assumed'");
         IReadOnlyList<UnknownParameter> unknown = parameters.Unknown;
-        int BaseLevelOf(int parameter) => baseChoices.ElementAtOrDefault(assumptionCount + parameter);
-        string SetOf(int parameter, int level) => level == BaseLevelOf(parameter) ? BaseSet
-            : FormattableString.Invariant($"{unknown[parameter].Key.ToLowerInvariant()}-{level}");
-        YamlMapping ParametersWith(int varied, int level) => parameters.OfCandidate(
-            [.. unknown.Select((parameter, i) => parameter.Levels[i == varied ? level : BaseLevelOf(i)])]);
-        (string, YamlMapping)[] variants = !needsRuns ? [] : [.. unknown.SelectMany((parameter, i) => Enumerable
-            .Range(0, parameter.Levels.Count).Where(level => level != BaseLevelOf(i))
-            .Select(level => (SetOf(i, level), ParametersWith(i, level))))];
-        ScenarioFile file = WriteAndLoad(options.File, sections, (Assumed, [(BaseSet, ParametersWith(NoneVaried, 0))]),
-            (VariedScenario, variants));
+        (string, YamlMapping)[] levelSets = needsRuns ? [.. ListLevelSets()] : [];
+        ScenarioFile file = WriteAndLoad(options.File, sections,
+            (Assumed, [(BaseSet, ParametersWith(NoneVaried, level: 0))]), (VariedScenario, levelSets));
+
         IReadOnlyList<Assumption> assumed = file.Scenarios[0].Assumed;
-        // Choice 0 keeps an assumption as it is, and choice n takes its nth alternative.
-        string VariantOf(int assumption, int choice) => ScenarioVariants.NameOf(assumed.Index()
-            .Select(entry =>
-                (entry.Item,
-                    Candidate: entry.Index == assumption ? choice : baseChoices.ElementAtOrDefault(entry.Index)))
-            .Where(entry => entry.Candidate > 0)
-            .Select(entry => (entry.Item.Name.Text, entry.Item.Instead[entry.Candidate - 1].Name.Text)));
-        string NameOf(string scenario, int assumption, int choice) =>
-            ScenarioVariants.NameIn(scenario, VariantOf(assumption, choice) is { Length: > 0 } name ? name : null);
-        string[][] names = [.. assumed.Select((assumption, i) =>
+        string[][] namesByChoice = [.. assumed.Select((assumption, i) =>
             Enumerable.Range(0, assumption.Instead.Count + 1).Select(choice => NameOf(Assumed, i, choice)).ToArray())];
-        string baseScenario = NameOf(Assumed, NoneVaried, 0), varied = NameOf(VariedScenario, NoneVaried, 0);
-        string[] wanted = [.. names.SelectMany(name => name).Concat(variants.Length > 0 ? [varied] : []).Distinct()];
+        string baseScenario = NameOf(Assumed, NoneVaried, choice: 0);
+        string levelScenario = NameOf(VariedScenario, NoneVaried, choice: 0);
+        string[] wanted = [.. namesByChoice.SelectMany(names => names)
+            .Concat(levelSets.Length > 0 ? [levelScenario] : []).Distinct()];
+        // Load the file again, with the model variants that it does not list.
         file = ScenarioFile.Of(file.Files, others: [.. wanted.Where(name => name is not (Assumed or VariedScenario))]);
         (Dictionary<(string, string), Candidate> candidates, int code) =
             BuildCandidates(file, options, wanted, needsRuns, cancel);
-        return code != ExitCode.Ok ? ([], code) : (
-        [
-            .. assumed.Select((assumption, i) => new UncertainAssumption(assumption.Name.Text, assumption.Because,
-                [.. names[i].Select((name, choice) => candidates[(name, BaseSet)] with
-                {
-                    Name = choice == 0 ? Candidate.Assumed : assumption.Instead[choice - 1].Name.Text,
-                })],
-                baseChoices.ElementAtOrDefault(i), FindVariedProcessingTime(assumption, sections))),
-            .. unknown.Where(_ => needsRuns)
-                .Select((parameter, i) => new UncertainAssumption(parameter.Key, "it was not given",
-                [.. parameter.Levels.Select(
-                    (_, level) => candidates[(level == BaseLevelOf(i) ? baseScenario : varied, SetOf(i, level))])],
-                BaseLevelOf(i), null) { Parameter = parameter }),
-        ], code);
+        if (code != ExitCode.Ok) return ([], code);
+        return ([.. assumed.Select(FromAssumption), .. needsRuns ? unknown.Select(FromParameter) : []], code);
+
+        int BaseLevelOf(int parameter) => baseChoices.ElementAtOrDefault(assumptionCount + parameter);
+
+        string SetOf(int parameter, int level) => level == BaseLevelOf(parameter)
+            ? BaseSet
+            : FormattableString.Invariant($"{unknown[parameter].Key.ToLowerInvariant()}-{level}");
+
+        YamlMapping ParametersWith(int varied, int level) => parameters.OfCandidate(
+            [.. unknown.Select((parameter, i) => parameter.Levels[i == varied ? level : BaseLevelOf(i)])]);
+
+        IEnumerable<(string Name, YamlMapping Parameters)> ListLevelSets() =>
+            from parameter in Enumerable.Range(0, unknown.Count)
+            from level in Enumerable.Range(0, unknown[parameter].Levels.Count)
+            where level != BaseLevelOf(parameter)
+            select (SetOf(parameter, level), ParametersWith(parameter, level));
+
+        // Names a scenario's variant. Choice 0 keeps an assumption as it is, and choice n takes its nth alternative.
+        string NameOf(string scenario, int varied, int choice)
+        {
+            string variant = ScenarioVariants.NameOf(
+                from entry in assumed.Index()
+                let chosen = entry.Index == varied ? choice : baseChoices.ElementAtOrDefault(entry.Index)
+                where chosen > 0
+                select (entry.Item.Name.Text, entry.Item.Instead[chosen - 1].Name.Text));
+            return ScenarioVariants.NameIn(scenario, variant.Length > 0 ? variant : null);
+        }
+
+        UncertainAssumption FromAssumption(Assumption assumption, int i)
+        {
+            Candidate[] choices = [.. namesByChoice[i].Select((name, choice) => candidates[(name, BaseSet)] with
+            {
+                Name = choice == 0 ? Candidate.Assumed : assumption.Instead[choice - 1].Name.Text,
+            })];
+            return new(assumption.Name.Text, assumption.Because, choices, baseChoices.ElementAtOrDefault(i),
+                FindVariedProcessingTime(assumption, sections));
+        }
+
+        UncertainAssumption FromParameter(UnknownParameter parameter, int i)
+        {
+            Candidate[] choices = [.. parameter.Levels.Select(
+                (_, level) => candidates[(level == BaseLevelOf(i) ? baseScenario : levelScenario, SetOf(i, level))])];
+            return new(parameter.Key, "it was not given", choices, BaseLevelOf(i), Cost: null)
+            {
+                Parameter = parameter,
+            };
+        }
     }
 
     /// <summary>Simulates a fitted profile without varying it.</summary>
@@ -194,15 +215,18 @@ internal sealed class CandidateModels(
     /// </summary>
     private static UncertainProcessingTime? FindVariedProcessingTime(Assumption assumption, YamlMapping sections)
     {
-        YamlEntry?[] costs = [.. assumption.Instead.Select(other => other.Model.Entries is
-            [{ Key.Text: "processing", Value: YamlMapping { Entries: [var only] } }] ? only : null)];
+        YamlEntry?[] costs = [.. assumption.Instead.Select(OnlyProcessingTimeOf)];
         if (costs[0] is not { Key.Text: var key } || costs.Any(cost => !YamlEdit.Is(cost?.Key, key))) return null;
+        // The profile sets its own value under `processing`, or in a calibration.
         YamlNode? assumedTime = (sections.Find("processing") as YamlMapping)?.Find(key)
             ?? sections.Find("calibration")?.Each.OfType<YamlMapping>()
                 .FirstOrDefault(mapping => YamlEdit.Is(mapping.Find("constant"), key))?.Find("cost");
         return assumedTime is null ? null
             : new UncertainProcessingTime([.. costs.Select(cost => cost!.Value).Prepend(assumedTime).Select(MedianOf)]);
     }
+
+    private static YamlEntry? OnlyProcessingTimeOf(ModelVariant variant) =>
+        variant.Model.Entries is [{ Key.Text: "processing", Value: YamlMapping { Entries: [var only] } }] ? only : null;
 
     private static double MedianOf(YamlNode cost) =>
         new SimDuration(Distributions.OfDurations.Read(cost).Body[Quantiles.Bins / 2]).TotalSeconds;
@@ -228,7 +252,7 @@ internal sealed class CandidateModels(
 /// <summary>An uncertain assumption, with a candidate model for each alternative.</summary>
 /// <param name="Because">Why it is uncertain.</param>
 /// <param name="Choices">The assumption itself, then its alternatives.</param>
-/// <param name="Held">The index of the choice that is held fixed while other assumptions vary.</param>
+/// <param name="Held">The index of the choice in the base model, which is held fixed while other assumptions vary.</param>
 /// <param name="Cost">The only processing time in which the choices differ; otherwise null.</param>
 internal sealed record UncertainAssumption(
     string Name, string Because, IReadOnlyList<Candidate> Choices, int Held, UncertainProcessingTime? Cost)

@@ -2,14 +2,13 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>The longest sequence of headers with consecutive heights.</summary>
+/// <summary>The longest stretch of a real chain's block headers with consecutive heights, which <c>flowsim relive</c> simulates.</summary>
 /// <remarks>Missing headers are a gap in the data, not a stall: a stalled chain skips no height.</remarks>
-/// <param name="OfSeconds">The time spanned by all headers.</param>
-/// <param name="Note">What was left out; null if nothing was.</param>
+/// <param name="OfSeconds">The time spanned by all headers, including those outside the stretch.</param>
+/// <param name="Note">Tells the user what was left out; null if nothing was.</param>
 internal sealed record ContiguousHeaders(IReadOnlyList<Header> Blocks, double OfSeconds, string? Note)
 {
-    /// <param name="all">Blocks by height.</param>
-    /// <param name="min">The minimum length.</param>
+    /// <param name="all">The headers, ordered by height.</param>
     /// <exception cref="ScenarioException">No sequence is long enough.</exception>
     public static ContiguousHeaders Of(IReadOnlyList<Header> all, int min)
     {
@@ -18,7 +17,7 @@ internal sealed record ContiguousHeaders(IReadOnlyList<Header> Blocks, double Of
                 $"relive needs {min} or more block headers, better a day's; the input has {all.Count}"));
         double seconds = all[^1].Seconds - all[0].Seconds;
         ulong missing = all[^1].Height - all[0].Height + 1 - (ulong)all.Count;
-        if (missing == 0) return new ContiguousHeaders(all, seconds, null);
+        if (missing == 0) return new ContiguousHeaders(all, seconds, Note: null);
         List<(int From, int Length)> stretches = [(0, 1)];
         for (int i = 1; i < all.Count; i++)
         {

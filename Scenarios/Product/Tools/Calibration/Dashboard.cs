@@ -4,8 +4,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Estimates the main chain's view rate and the means of its controller gauges from a network's Prometheus
-/// series. It leaves out collection clusters, and nodes that are stuck or catching up.</summary>
+/// <summary>Estimates the main chain's view rate and the means of its controller gauges from a network's Prometheus series. It leaves out collection clusters, and nodes that are stuck or catching up.</summary>
+/// <remarks>The constructor filters the series, and takes the rate from each node's current view, or else its finalized height. <see cref="Figures"/> then averages cruise control's target duration and publication delay. Everything that is left out is recorded, with its reason, for the user.</remarks>
 internal sealed class Dashboard
 {
     /// <summary>
@@ -76,8 +76,8 @@ internal sealed class Dashboard
             else if (isDisturbed)
                 use.Ignore(IgnoredAs.Disturbed, name, $"{name}: over 1 % of views timed out, which shifts its mean");
             else if (EstimateMean(name) is var (mean, error))
-                figures.Add(name is MetricSamples.Delay ? new DashboardFigure(PublicationDelays.Mean, mean, error)
-                    : new DashboardFigure(ControllerLimits.Target, mean, error));
+                figures.Add(new DashboardFigure(
+                    name is MetricSamples.Delay ? PublicationDelays.Mean : ControllerLimits.Target, mean, error));
         }
 
         return figures;
@@ -89,6 +89,7 @@ internal sealed class Dashboard
     /// </summary>
     private bool IsMainChain(MetricSeries series)
     {
+        // Without a chain label, go by the node's role. Clusters report no finalized height.
         bool isCluster = series["chain"].StartsWith("cluster", StringComparison.OrdinalIgnoreCase)
             || (series["chain"].Length == 0 && series.Name is not MetricSamples.Height
                 && RoleOf(series).Equals("collection", StringComparison.OrdinalIgnoreCase));
@@ -106,11 +107,12 @@ internal sealed class Dashboard
 
     private bool HasTimes(MetricSeries series)
     {
-        if (series.Samples.Count < 2)
-            use.Ignore(IgnoredAs.NoTimestamps, series.Name, $"{series}: " + (series.Samples.Count == 0
-                ? "no samples with timestamps (a node's own endpoint has none)"
-                : "a single sample, as from an instant query") + $"; {RangeQuery}");
-        return series.Samples.Count >= 2;
+        if (series.Samples.Count >= 2) return true;
+        string problem = series.Samples.Count == 0
+            ? "no samples with timestamps (a node's own endpoint has none)"
+            : "a single sample, as from an instant query";
+        use.Ignore(IgnoredAs.NoTimestamps, series.Name, $"{series}: {problem}; {RangeQuery}");
+        return false;
     }
 
     private IEnumerable<MetricSeries> KeepOneNetwork(MetricSeries[] all, string? chain)
@@ -140,6 +142,7 @@ internal sealed class Dashboard
         }
     }
 
+    /// <summary>The rate at which a view or height gauge advances on most nodes; null if it advances on none, or its rate changed.</summary>
     private ChainSpeed? EstimateSpeed(string name)
     {
         List<ProgressGauge> advancing = [];
@@ -151,6 +154,7 @@ internal sealed class Dashboard
                     $"{node.Series}: {Words.Count(node.Zeros, "sample")} of 0 after a restart");
             if (node.Speed is null)
                 use.Ignore(IgnoredAs.StuckNode, name, $"{node.Series}: does not advance; the node is stuck or offline");
+            // The limits are in seconds per view.
             else if (node.Speed.PerView is not (> 0.005 and < 60))
                 use.Ignore(IgnoredAs.Outlier, name + " unit", $"{node.Series}: no Flow network advances at this rate; "
                     + "check that its times are dates or Unix timestamps");
@@ -278,6 +282,7 @@ internal sealed class Dashboard
             // delay, which can really be 0.
             double[] readings = [.. SelectLiveSamples(metricSeries).Select(sample => sample.Value)
                 .Where(value => value < MaxSeconds && (name is MetricSamples.Delay ? value >= 0 : value > 0))];
+            // The index from which the gauge keeps its final value.
             int lastChange = Array.FindLastIndex(readings, value => value != readings[^1]) + 1;
             if (lastChange == 0)
             {

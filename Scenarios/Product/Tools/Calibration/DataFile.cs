@@ -19,7 +19,8 @@ internal sealed class DataFile
     public DataFile(string name, Stream source, CancellationToken cancel = default)
     {
         bytes = new PeekableStream(source, cancel);
-        if (bytes.Head.Span is [0x1F, 0x8B, ..])
+        bool isGzip = bytes.Head.Span is [0x1F, 0x8B, ..];
+        if (isGzip)
             bytes = new PeekableStream(new GZipStream(bytes, CompressionMode.Decompress), cancel);
         using StreamReader head = new(new MemoryStream(bytes.Head.ToArray()));
         (Name, Head, encoding) = (name, head.ReadToEnd(), head.CurrentEncoding);
@@ -63,6 +64,7 @@ internal sealed class DataFile
             Head = head.AsMemory(0, stream.ReadAtLeast(head, HeadBytes, throwOnEndOfStream: false));
         }
 
+        /// <summary>The part of the first bytes that has not been read yet.</summary>
         public ReadOnlyMemory<byte> Head { get; private set; }
 
         public bool EndsInLineBreak { get; private set; }

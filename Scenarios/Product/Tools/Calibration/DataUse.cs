@@ -35,7 +35,7 @@ internal sealed record IgnoredData(IgnoredAs Reason, string Text, int Count)
         Count == 1 ? Text : FormattableString.Invariant($"{Text} (and {Count - 1:N0} more like it)");
 }
 
-/// <summary>Records which parts of the input were used or ignored.</summary>
+/// <summary>Records which parts of the measurements from a real network <c>fit</c> or <c>relive</c> used or ignored, and lists them for the user.</summary>
 internal sealed class DataUse
 {
     private const int MaxShown = 20;
@@ -74,12 +74,12 @@ internal sealed class DataUse
         Write(output, "Ignored", [.. ignored.Select(data => data.ToString())]);
     }
 
-    /// <summary>A short one-line excerpt of input text.</summary>
+    /// <summary>Input text on one line, with single spaces for control characters, and cut off after 80 characters.</summary>
     public static string Excerpt(string text)
     {
         const int Longest = 80;
-        string line = string.Join(' ', string.Concat(text.Take(10 * Longest)
-            .Select(sign => char.IsControl(sign) ? ' ' : sign)).Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        string printable = string.Concat(text.Take(10 * Longest).Select(sign => char.IsControl(sign) ? ' ' : sign));
+        string line = string.Join(' ', printable.Split(' ', StringSplitOptions.RemoveEmptyEntries));
         return line.Length > Longest ? line[..Longest] + "..." : line;
     }
 

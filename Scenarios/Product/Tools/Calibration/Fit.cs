@@ -1,6 +1,6 @@
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Compares measurements with the candidate models.</summary>
+/// <summary>Tests each assumption of a profile by comparing a real network's measurements with simulated candidate models. It whitens the statistics, fits a <see cref="Mixture"/> of the models by least squares, and refits with each choice imposed.</summary>
 /// <remarks>
 /// A choice (one possible value of an assumption) is rejected if every model with it fits much worse than the best
 /// model. So nothing is claimed that another assumption, flag or gain could explain equally well. If even the best
@@ -23,6 +23,8 @@ internal sealed class Fit
     private readonly Mixture mixture;
     private readonly IReadOnlyList<IObservation> observations;
     private readonly Covariance[] covariances;
+
+    /// <summary>The measured statistics minus those of the base model, whitened.</summary>
     private readonly double[] measuredShift;
     private readonly FittedMixture nearest;
 
@@ -104,12 +106,15 @@ internal sealed class Fit
     }
 
     /// <summary>Compares one more model with the data.</summary>
-    public ProfileCheck Check(Candidate model, double viewSeconds) => new(
-        observations.SelectMany((observation, i) => covariances[i].Whiten(
-            [.. observation.Measured.Zip(observation.Predict(model), (value, other) => value - other)]))
-                .Sum(gap => gap * gap),
-        measuredShift.Length, viewSeconds,
-        model.Runs.SelectMany(CandidateModels.TimesOf).Average(seconds => (double?)seconds));
+    public ProfileCheck Check(Candidate model, double viewSeconds)
+    {
+        double distance = observations.SelectMany(WhitenedResiduals).Sum(residual => residual * residual);
+        double? meanInterval = model.Runs.SelectMany(CandidateModels.TimesOf).Average(seconds => (double?)seconds);
+        return new ProfileCheck(distance, measuredShift.Length, viewSeconds, meanInterval);
+
+        double[] WhitenedResiduals(IObservation observation, int i) => covariances[i].Whiten(
+            [.. observation.Measured.Zip(observation.Predict(model), (measured, predicted) => measured - predicted)]);
+    }
 
     private Indication TestAssumption(UncertainAssumption uncertain, int assumption) => new(uncertain,
         [.. uncertain.Choices.Select((_, choice) =>
@@ -133,6 +138,7 @@ internal sealed class Fit
         const int Steps = 10;
         if (uncertain.Cost is not { Medians: var medians } || Misfit > 1) return null;
         int[] byMedian = [.. Enumerable.Range(0, medians.Count).OrderBy(choice => medians[choice])];
+        // Profile the chi-square over the time, interpolating between neighbouring choices.
         List<(double Median, double Evidence)> tried = [];
         for (int step = 0; step <= Steps * (byMedian.Length - 1); step++)
         {
@@ -185,9 +191,14 @@ internal sealed record Indication(UncertainAssumption Assumption, IReadOnlyList<
     /// <summary>The candidate models that the data reject.</summary>
     public IReadOnlyList<Candidate> Out => [.. Assumption.Choices.Where((_, i) => Against[i] > 1)];
 
-    public AssumptionVerdict Verdict => Against[0] > 1 ? AssumptionVerdict.Contradicted
-        : Left.Count == 1 ? AssumptionVerdict.Settled
-        : AssumptionVerdict.Open;
+    public AssumptionVerdict Verdict
+    {
+        get
+        {
+            if (Against[0] > 1) return AssumptionVerdict.Contradicted;
+            return Left.Count == 1 ? AssumptionVerdict.Settled : AssumptionVerdict.Open;
+        }
+    }
 
     /// <summary>
     /// The index of this assumption's value in the next round's base model: the current value or, if that is rejected,
@@ -257,6 +268,7 @@ internal sealed class Mixture(double[][][] shifts)
         return new FittedMixture(distance, weights);
     }
 
+    /// <summary>For each pair of one assumption's choices, moves as much weight as minimizes the residual.</summary>
     private static void Improve(double[] residual, double[][] choices, double[] weights)
     {
         double[] direction = new double[residual.Length];
@@ -323,6 +335,7 @@ internal sealed class Covariance
         }
 
         for (int i = 0; i < statistics; i++) covariance[i][i] += modelErrors[i] * modelErrors[i];
+        // The Cholesky decomposition, in place.
         factor = covariance;
         for (int i = 0; i < statistics; i++)
         {

@@ -6,7 +6,9 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>The verb <c>fit</c>: tests a profile's assumptions against measurements of a network.</summary>
+/// <summary>The <c>fit</c> command: tests a profile's assumptions against measurements of a real network.</summary>
+/// <remarks>It reads the data, simulates a candidate model for each alternative, and tests them (<see cref="Fit"/>). It then builds a profile from the result, checks by simulation that this reproduces the data, and writes it.</remarks>
+/// <param name="files">The data files.</param>
 /// <param name="profile">The initial profile.</param>
 /// <param name="seeds">Runs of each candidate model.</param>
 /// <param name="options">Run options, including the results folder.</param>
@@ -54,6 +56,7 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
         output.Write($"{FitText.Lead(Result)}\n");
         data.Use.Write(output);
         foreach (string note in data.Chain.Notes) error.Write($"note: {note}\n");
+        // If outages spoiled all block intervals, go on, so that the report says so.
         if (observations.Count == 0 && !data.Steady.IsDisturbed)
         {
             output.Write("\nThese data test no assumption: all remain open, and no profile was written.\n");
@@ -88,15 +91,20 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
             + $"Fitted profile{(check!.IsReproduced ? "" : " (does not reproduce the data)")}: {path}\n");
         return ExitCode.Ok;
 
+        // Sets the values and the check to those of the first attempt that reproduces the data, or else the closest.
         int CheckProfile()
         {
             foreach (double[] attempt in ListAttempts(fit, parameters))
             {
-                ProfileCheck result = new(null, 0, known.ViewSeconds, null) { IsDisturbed = data.Steady.IsDisturbed };
+                ProfileCheck result = new(Distance: null, Statistics: 0, known.ViewSeconds, SimulatedSeconds: null)
+                {
+                    IsDisturbed = data.Steady.IsDisturbed,
+                };
                 if (fit is not null && !result.IsDisturbed)
                 {
-                    (Candidate? runs, int failure) = models.Check(fitted.Build(parameters.OfProfile(attempt)),
-                        known.DiffersFromProfile || observations.Any(observation => observation.NeedsRuns), cancel);
+                    bool needsRuns = known.DiffersFromProfile || observations.Any(observation => observation.NeedsRuns);
+                    (Candidate? runs, int failure) =
+                        models.Check(fitted.Build(parameters.OfProfile(attempt)), needsRuns, cancel);
                     if (runs is null) return failure;
                     result = fit.Check(runs, known.ViewSeconds);
                 }
@@ -133,6 +141,7 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
         YamlMapping profile, NodeParameters parameters, CancellationToken cancel)
     {
         List<Fit> fits = [];
+        // A base model lists its choice for each assumption. The empty list is the profile's own.
         List<int[]> baseModels = [[]];
         for (int round = 0; round < MaxRounds && baseModels.Count > round; round++)
         {

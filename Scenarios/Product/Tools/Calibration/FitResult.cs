@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>All that <c>fit</c> found. The terminal, the HTML report and the profile's comments render it.</summary>
+/// <summary>What <c>flowsim fit</c> found when it compared a real network's data with a profile. The terminal, the HTML report and the fitted profile's comments render it.</summary>
 /// <param name="Data">The input, with what was used and ignored.</param>
 /// <param name="Known">What the data show without simulation.</param>
 internal sealed record FitResult(MeasuredData Data, KnownNetwork Known)
@@ -73,26 +73,31 @@ internal sealed record KnownNetwork(double ViewSeconds, string ViewFrom, int Lea
         int profileNodes = NodesFormat.Shape.Read(profile.Model.Find(ModelFormat.Nodes.Key)!).Counts
             .FirstOrDefault(count => count.Role == Role.Consensus).Count;
         SteadyIntervals steady = data.Steady;
+        // Prefer the block intervals outside outages, then all headers, then the metrics.
         ChainSpeed? speed = steady.Stretches > 0
             ? new ChainSpeed(steady.Seconds.Count, KnowsViews: true, steady.Seconds.Sum())
             : chain.Speed ?? data.Dashboard.Speed;
         if (speed is { PerView: < 0.005 or > 60 })
             throw new ScenarioException(FormattableString.Invariant($"these data have {speed.PerView:0.####} s per ")
                 + "view, which no Flow network has; write times as dates, as Unix timestamps or in seconds");
+        // Each stretch between outages has its own drift, so the allowance grows with the root of their number.
         bool differsFromProfile = speed is not null && Math.Abs(speed.PerView - profileViewSeconds) * speed.Views
             > MaxDriftSeconds * Math.Sqrt(Math.Max(1, steady.Stretches));
         string basis = FormattableString.Invariant(
             $"over {speed?.Views:N0} {(speed is { KnowsViews: true } ? "views" : "blocks")}");
-        string viewFrom = speed is null ? "assumed by the profile, not measured"
-            : differsFromProfile ? $"measured {basis}"
-            : FormattableString.Invariant($"the profile's; measured {speed.PerView:F3} s {basis}");
+        const string notMeasured = "assumed by the profile, not measured";
+        string viewFrom = speed switch
+        {
+            null => notMeasured,
+            _ when differsFromProfile => $"measured {basis}",
+            _ => FormattableString.Invariant($"the profile's; measured {speed.PerView:F3} s {basis}"),
+        };
         int proposers = chain.Proposers.Count;
         // Leaders are drawn independently, so estimate how many have not proposed yet.
         bool haveAllProposed = proposers > 0 && proposers * Math.Exp(-(double)chain.Count / proposers) < 0.05;
-        string leadersFrom = haveAllProposed || proposers > profileNodes
-            ? FormattableString.Invariant(
-                $"{(haveAllProposed ? "" : "or more; ")}proposers in {chain.Blocks.Count:N0} blocks")
-            : "assumed by the profile, not measured";
+        string counted = FormattableString.Invariant($"proposers in {chain.Blocks.Count:N0} blocks");
+        string leadersFrom = counted;
+        if (!haveAllProposed) leadersFrom = proposers > profileNodes ? $"or more; {counted}" : notMeasured;
         return new KnownNetwork(differsFromProfile ? speed!.PerView : profileViewSeconds, viewFrom,
             haveAllProposed ? proposers : Math.Max(proposers, profileNodes), leadersFrom)
         {

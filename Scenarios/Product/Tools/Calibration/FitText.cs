@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Renders the result of a fit for the terminal and as an HTML report.</summary>
+/// <summary>Words the result of <c>flowsim fit</c>, which tests a profile's assumptions against a real network's data, for the terminal and the HTML report.</summary>
 internal static class FitText
 {
     private static readonly (AssumptionVerdict Verdict, string Heading)[] Headings =
@@ -27,9 +27,10 @@ internal static class FitText
         string[] remaining = [.. finding.Left.Select(choice => choice.Name)];
         string[] rejected = [.. finding.Out.Select(choice => choice.Name)];
         string range = finding.Range is { } cost ? $"; 95 % CI {Text(cost)}" : "";
-        return remaining.Length > 0
-            ? JoinWithOr(remaining) + (rejected.Length == 0 ? "" : $", not {JoinWithOr(rejected)}") + range
-            : $"between {string.Join(" and ", ListMixedChoices(finding))}; each alone is ruled out{range}";
+        // Only a mixture of the choices fits.
+        if (remaining.Length == 0)
+            return $"between {string.Join(" and ", ListMixedChoices(finding))}; each alone is ruled out{range}";
+        return JoinWithOr(remaining) + (rejected.Length == 0 ? "" : $", not {JoinWithOr(rejected)}") + range;
     }
 
     /// <summary>Whether the fitted profile reproduces the data, and if not, why.</summary>
@@ -41,22 +42,32 @@ internal static class FitText
         { MissesRate: true } check => FormattableString.Invariant(
             $"The fitted profile does not reproduce the data: its blocks take {check.SimulatedSeconds:F3} s, not ")
             + FormattableString.Invariant($"{check.ViewSeconds:F3} s. Check the flags and the number of nodes."),
-        { MissesStatistics: true } check => FormattableString.Invariant(
-            $"The fitted profile does not reproduce the data: it is off by {Math.Sqrt(check.Distance!.Value
-                / check.Statistics):F1} standard errors per statistic. ") + (result.Fit!.Misfit <= 1
-                ? "A mix of the open alternatives would; more data, --flags and --gains narrow them down."
-                : check.SimulatedSeconds is null
-                ? "Likely causes: a route change during the pings, or several paths in one series."
-                : "Likely causes: slow or offline nodes, clock skew, another number of nodes, or other flags."),
+        { MissesStatistics: true } check => DescribeMisfit(check, result.Fit!),
         { SimulatedSeconds: null } => "The fitted profile reproduces the ping times; pings test only jitter.",
         _ => "The fitted profile reproduces the data within sampling and model error"
             + (result.Data.Steady.Dropped > 0 ? ", outages excluded." : "."),
     };
 
+    private static string DescribeMisfit(ProfileCheck check, Fit fit)
+    {
+        double errorsPerStatistic = Math.Sqrt(check.Distance!.Value / check.Statistics);
+        string advice = check.SimulatedSeconds switch
+        {
+            _ when fit.Misfit <= 1 =>
+                "A mix of the open alternatives would; more data, --flags and --gains narrow them down.",
+            // Nothing was simulated, so only pings were compared.
+            null => "Likely causes: a route change during the pings, or several paths in one series.",
+            _ => "Likely causes: slow or offline nodes, clock skew, another number of nodes, or other flags.",
+        };
+        return "The fitted profile does not reproduce the data: it is off by "
+            + FormattableString.Invariant($"{errorsPerStatistic:F1} standard errors per statistic. {advice}");
+    }
+
     /// <summary>Describes how the fit treated the nodes' flags and controller gains.</summary>
     public static string Parameters(FitResult result)
     {
         if (result.Unknown.Count == 0) return "as given.";
+        // The first level is the most plausible value, which needs no mention.
         string[] estimated = [.. result.Unknown.Where(entry => entry.Value != entry.Parameter.Levels[0])
             .Select(entry => $"{entry.Parameter.Key} {entry.Parameter.Text(entry.Value)}")];
         return $"{Words.List([.. result.Unknown.Select(entry => entry.Parameter.Key)])} "
@@ -66,36 +77,37 @@ internal static class FitText
             + " The profile's values are not confirmed; pass the real ones with --flags and --gains to decide more.";
     }
 
-    public static Sheet Page(string title, FitResult result) => new(title, Lead(result).Replace('\n', ' '),
+    public static Sheet Page(string title, FitResult result)
+    {
+        List<SheetPart> parts =
         [
             new SheetPart("Does the fitted profile reproduce the data?", Reproduction(result) + Caveat(result.Fit)),
-            .. Sections(result.Fit).Select(section => new SheetPart(section.Heading,
-                section.Findings.Length == 0 ? "None." : "")
-            {
-                Points = [.. section.Findings.Select(finding =>
-                    (finding.Assumption.Name,
-                        $"{Answer(finding)}. Why it is uncertain: {finding.Assumption.Because}."))],
-            }),
+            .. Sections(result.Fit).Select(section => CreateVerdictPart(section.Heading, section.Findings)),
             new SheetPart("Flags and gains", Parameters(result)),
-            .. result.Fit is not { } fit ? (SheetPart[])[] :
+        ];
+        if (result.Fit is { } fit) parts.Add(CreateStatisticsPart(fit));
+        parts.Add(result.Data.Use.Part);
+        string method = $"Simulated with {Build.Name}. A value is ruled out only if no combination of the other "
+            + "assumptions and of the unknown flags and gains explains the data with it.";
+        return new Sheet(title, Lead(result).Replace('\n', ' '), [.. parts], [method, .. result.Data.Chain.Notes]);
+    }
+
+    private static SheetPart CreateVerdictPart(string heading, Indication[] findings) =>
+        new(heading, findings.Length == 0 ? "None." : "")
+        {
+            Points = [.. findings.Select(finding =>
+                (finding.Assumption.Name, $"{Answer(finding)}. Why it is uncertain: {finding.Assumption.Because}."))],
+        };
+
+    private static SheetPart CreateStatisticsPart(Fit fit) =>
+        new("Compared statistics", "Simulated values are those of the model that was varied.")
+        {
+            Table =
             [
-                new SheetPart("Compared statistics", "Simulated values are those of the model that was varied.")
-                {
-                    Table =
-                    [
-                        ["Statistic", "measured", "simulated"],
-                        .. fit.Figures.Select(
-                            figure => (string[])[figure.Name, Text(figure.Measured), Text(figure.Simulated)]),
-                    ],
-                },
+                ["Statistic", "measured", "simulated"],
+                .. fit.Figures.Select(row => (string[])[row.Name, Text(row.Measured), Text(row.Simulated)]),
             ],
-            result.Data.Use.Part,
-        ],
-        [
-            $"Simulated with {Build.Name}. A value is ruled out only if no combination of the other assumptions and "
-                + "of the unknown flags and gains explains the data with it.",
-            .. result.Data.Chain.Notes,
-        ]);
+        };
 
     /// <summary>
     /// The model's predictions of flow-go metrics that were not fitted, as text to compare with the network's
@@ -104,12 +116,17 @@ internal static class FitText
     public static string Predicted(Fit fit)
     {
         string[] known = [.. fit.Figures.Select(figure => figure.Name)];
-        string[] figures = [.. MetricCatalogue.All
-            .Where(metric => metric is { FlowGo: not null, IsHeadline: true, IsHiddenIfUnmeasured: false }
-                && !known.Any(name => name.Contains(metric.FlowGo!))
-                && fit.Held.Runs.Any() && fit.Held.Runs.All(run => run[metric.Name] is not null))
-            .Select(metric => FormattableString.Invariant($"{metric.FlowGo} {fit.Held.Runs.Average(run =>
-                run[metric.Name]!.Value):0.###} ({metric.DisplayName}, {metric.Unit})"))];
+        IReadOnlyList<Analysis.Measures.Measurement> runs = fit.Held.Runs;
+        string[] figures =
+        [
+            .. from metric in MetricCatalogue.All
+               where metric is { FlowGo: not null, IsHeadline: true, IsHiddenIfUnmeasured: false }
+               where !known.Any(name => name.Contains(metric.FlowGo!))
+               where runs.Any() && runs.All(run => run[metric.Name] is not null)
+               let mean = runs.Average(run => run[metric.Name]!.Value)
+               select FormattableString.Invariant(
+                   $"{metric.FlowGo} {mean:0.###} ({metric.DisplayName}, {metric.Unit})"),
+        ];
         return figures.Length == 0 ? "nothing that was simulated" : string.Join("; ", figures);
     }
 
@@ -125,10 +142,13 @@ internal static class FitText
         output.Write($"Flags and gains: {Parameters(result)}\n");
     }
 
-    private static string Caveat(Fit? fit) =>
-        fit is { IsWithdrawn: true } ? " No verdict was confirmed by simulation, so all assumptions remain open."
-        : fit is null or { MatchesNoModel: true } ? " No candidate model matches, so all assumptions remain open."
-        : fit.Misfit > 1 ? " Even the closest candidate model misses the data; the verdicts allow for that." : "";
+    private static string Caveat(Fit? fit) => fit switch
+    {
+        { IsWithdrawn: true } => " No verdict was confirmed by simulation, so all assumptions remain open.",
+        null or { MatchesNoModel: true } => " No candidate model matches, so all assumptions remain open.",
+        { Misfit: > 1 } => " Even the closest candidate model misses the data; the verdicts allow for that.",
+        _ => "",
+    };
 
     private static IEnumerable<(string Heading, Indication[] Findings)> Sections(Fit? fit) =>
         fit is null or { MatchesNoModel: true } ? []
@@ -141,9 +161,9 @@ internal static class FitText
     private static string Text(CostRange cost)
     {
         string Milliseconds(double? seconds) => FormattableString.Invariant($"{1000 * seconds:0.##}");
-        return cost.Low is null ? $"{Milliseconds(cost.High)} ms or less"
-            : cost.High is null ? $"{Milliseconds(cost.Low)} ms or more"
-            : $"{Milliseconds(cost.Low)} to {Milliseconds(cost.High)} ms";
+        if (cost.Low is null) return $"{Milliseconds(cost.High)} ms or less";
+        if (cost.High is null) return $"{Milliseconds(cost.Low)} ms or more";
+        return $"{Milliseconds(cost.Low)} to {Milliseconds(cost.High)} ms";
     }
 
     private static string JoinWithOr(string[] names) =>

@@ -6,7 +6,7 @@ using static FlowSim.Scenarios.Calibration.YamlEdit;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>The profile that <c>fit</c> writes: the one it started from, changed where the data require it.</summary>
+/// <summary>The profile that <c>fit</c> writes: the one it started from, with the measured view time and node count, and with the best-fitting alternative for each assumption that the data contradict. Only the alternatives that remain possible stay under <c>assumed</c>.</summary>
 /// <param name="original">The profile that the fit started from.</param>
 /// <param name="path">Where the new one is written.</param>
 /// <param name="source">The names of the data files.</param>
@@ -72,8 +72,14 @@ internal sealed class FittedProfile(YamlMapping original, string path, string so
         {
             foreach (YamlEntry part in SectionsOf(finding))
             {
-                if (part.Key.Text is not "processing") changed = MergeSection(changed, part.Key.Text, part.Value);
-                else foreach (YamlEntry cost in ((YamlMapping)part.Value).Entries)
+                if (part.Key.Text is not "processing")
+                {
+                    changed = MergeSection(changed, part.Key.Text, part.Value);
+                    continue;
+                }
+
+                // A fitted processing time moves from `processing` to a calibration, which names its source.
+                foreach (YamlEntry cost in ((YamlMapping)part.Value).Entries)
                 {
                     calibrations.RemoveAll(yaml => Is(((YamlMapping)yaml).Find("constant"), cost.Key.Text));
                     calibrations.Add(Yaml.Mapping(("constant", cost.Key), ("cost", Likeliest(finding, cost.Value)),
@@ -98,8 +104,9 @@ internal sealed class FittedProfile(YamlMapping original, string path, string so
     {
         if (finding.Range is not { Likeliest: var seconds }) return cost;
         YamlScalar median = Yaml.Word(FormattableString.Invariant($"{1000 * seconds:0.###}ms"));
-        return cost is not YamlMapping { Entries: [{ Value: YamlMapping form } only] } ? median
-            : Yaml.Mapping((only.Key.Text, form.With("median", median)));
+        // The time is a constant, or a distribution of the form { KIND: { median: … } }.
+        if (cost is not YamlMapping { Entries: [{ Value: YamlMapping parameters } kind] }) return median;
+        return Yaml.Mapping((kind.Key.Text, parameters.With("median", median)));
     }
 
     /// <summary>
@@ -110,7 +117,7 @@ internal sealed class FittedProfile(YamlMapping original, string path, string so
         Indication? finding =
             Findings.FirstOrDefault(indication => Is(assumption.Find("name"), indication.Assumption.Name));
         if (finding is null) return assumption;
-        // Alternative i is choice i + 1, as choice 0 is the assumption itself.
+        // Alternative i is choice i + 1, as choice 0 is the assumption itself. Evidence above 1 rejects a choice.
         YamlNode[] remaining = [.. ((YamlList)assumption.Find("instead")!).Items.Where((_, i) =>
             i + 1 != finding.ChoiceInProfile && finding.Against[i + 1] <= 1)];
         return remaining.Length == 0 ? null : assumption.With("instead", remaining);
@@ -120,11 +127,14 @@ internal sealed class FittedProfile(YamlMapping original, string path, string so
     /// The profile sections that an assumption's chosen alternative overrides. Faults are left out, as a profile has
     /// none.
     /// </summary>
-    private IEnumerable<YamlEntry> SectionsOf(Indication finding) => finding.ChoiceInProfile == 0 ? []
-        : ((YamlMapping)((YamlList)((YamlList)original.Find("assumed")!).Items.Cast<YamlMapping>()
-                .First(mapping => Is(mapping.Find("name"), finding.Assumption.Name)).Find("instead")!)
-                .Items[finding.ChoiceInProfile - 1])
-            .Entries.Where(entry => ModelFormat.Fields.Any(field => Is(entry.Key, field.Key)));
+    private IEnumerable<YamlEntry> SectionsOf(Indication finding)
+    {
+        if (finding.ChoiceInProfile == 0) return [];
+        YamlMapping assumption = ((YamlList)original.Find("assumed")!).Items.Cast<YamlMapping>()
+            .First(mapping => Is(mapping.Find("name"), finding.Assumption.Name));
+        var alternative = (YamlMapping)((YamlList)assumption.Find("instead")!).Items[finding.ChoiceInProfile - 1];
+        return alternative.Entries.Where(entry => ModelFormat.Fields.Any(field => Is(entry.Key, field.Key)));
+    }
 
     private YamlMapping WithMeasuredDuration(YamlMapping epoch)
     {

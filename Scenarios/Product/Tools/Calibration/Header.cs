@@ -107,7 +107,10 @@ internal static class Moment
     /// </summary>
     private const double FirstMilliseconds = 1e11;
 
+    /// <summary>Matches decimals after the seventh, which .NET's dates cannot hold.</summary>
     private static readonly Regex ExcessDecimals = new(@"(\.\d{7})\d+");
+
+    /// <summary>Matches a text up to a decimal comma, if it has no point and its last digits follow the comma.</summary>
     private static readonly Regex DecimalComma = new(@"^([^.,]*\d),(?=\d+\D*$)");
 
     /// <summary>
@@ -115,6 +118,7 @@ internal static class Moment
     /// </summary>
     private static readonly Regex GoZone = new(@"( [-+]\d{4}) (?:[A-Za-z]{2,5}|[-+]\d{2,4})(?: m=[-+][0-9.]+)?\z");
 
+    /// <summary>Matches the word UTC at the end, or before an offset.</summary>
     private static readonly Regex Utc = new(@" ?\(?UTC\)?(?=\z|[-+]\d)", RegexOptions.IgnoreCase);
 
     /// <summary>Parses a timestamp to seconds, from an origin that all timestamps of one format share.</summary>

@@ -4,9 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>
-/// Streams a file of concatenated JSON responses, which may have error pages and truncated responses between them.
-/// </summary>
+/// <summary>Streams a file of concatenated JSON responses from a network's APIs, which may have error pages and truncated responses between them. It skips to the next object or array, passes on its tokens, and reports each stretch of skipped text once.</summary>
 /// <param name="records">Receives the tokens of well-formed JSON.</param>
 /// <param name="use">Records text that is not JSON.</param>
 internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
@@ -24,14 +22,19 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
         CommentHandling = JsonCommentHandling.Skip,
     };
 
+    /// <summary>The start of the text that has been skipped since the last record.</summary>
     private readonly List<byte> skippedText = [];
     private byte[] buffer = new byte[256 * 1024];
-    private int start;
-    private int end;
+
+    /// <summary>The range of the buffer that is not yet read.</summary>
+    private int start, end;
+
+    /// <summary>The buffer index whose position in the file the line and column give.</summary>
     private int locatedUpTo;
-    private long line = 1;
-    private long column = 1;
+    private long line = 1, column = 1;
     private SourcePosition skippedAt;
+
+    /// <summary>Where JSON broke off, if the current skip began with that; otherwise null.</summary>
     private SourcePosition? brokenAt;
     private int recordsBeforeSkip;
 
@@ -39,6 +42,7 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
 
     public void Read()
     {
+        // The reader's state if the buffer ended within a value.
         JsonReaderState? openValue = null;
         for (bool isLast = false; !isLast;)
         {
@@ -59,6 +63,7 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
     /// <summary>Moves the unread bytes to the front and reads more; true at the end of the file.</summary>
     private bool Fill()
     {
+        // Count the lines of the bytes that are about to be dropped.
         Locate(start);
         buffer.AsSpan(start, end - start).CopyTo(buffer);
         (start, end, locatedUpTo) = (0, end - start, 0);

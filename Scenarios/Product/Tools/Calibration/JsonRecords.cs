@@ -4,6 +4,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Calibration;
 
 /// <summary>Picks block headers, Prometheus series and error responses out of JSON tokens, at any depth.</summary>
+/// <remarks>A stack of frames holds the known keys of each open object. When an object closes, those decide what it was: a header has a height and a time, and a series is <c>{ "metric": { LABELS }, "values": [[TIME, "VALUE"], …] }</c>, or has a single <c>value</c>.</remarks>
 /// <param name="use">Records the error responses.</param>
 internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples metrics, DataUse use)
 {
@@ -23,6 +24,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
     private static readonly int[][] KeysOfField =
         [.. HeaderList.Names.Select(names => names.Select(name => KeyIndexes[name]).ToArray())];
 
+    /// <summary>The stack of open objects and arrays. Frames from <see cref="depth"/> on are kept for reuse.</summary>
     private readonly List<Frame> frames = [];
     private int depth;
     /// <summary>The index in <c>Keys</c> of the next value's key; -1 if that key is not read.</summary>
@@ -85,15 +87,19 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
     /// <summary>
     /// The nesting depth of the Prometheus series that owns a sample array; -1 if the array is not a sample.
     /// </summary>
-    private int SeriesDepth(int array) => array >= 1 && frames[array].Name is "value" ? array - 1
-        : array >= 2 && frames[array - 1].Name is "values" ? array - 2 : -1;
+    private int SeriesDepth(int array)
+    {
+        if (array >= 1 && frames[array].Name is "value") return array - 1;
+        return array >= 2 && frames[array - 1].Name is "values" ? array - 2 : -1;
+    }
 
     private void CloseArray(Frame array)
     {
         if (array.Name is "result" && Count == array.CountBefore && depth > 0) frames[depth - 1].IsEmptyResult = true;
         bool hasTimeAndValue = array.Items >= array.Pair.Length;
-        if (!hasTimeAndValue || SeriesDepth(depth) is not (>= 0 and var owner)) return;
-        Frame series = frames[owner];
+        int seriesDepth = hasTimeAndValue ? SeriesDepth(depth) : -1;
+        if (seriesDepth < 0) return;
+        Frame series = frames[seriesDepth];
         if (series.Labels is { } labels && !MetricSamples.IsRead(labels)) return;
         metrics.Reserve(file);
         (series.Samples ??= []).Add(new MetricSample(array.Pair[0], array.Pair[1]));
@@ -121,6 +127,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         else if (Count == frame.CountBefore) ReportEmpty(frame);
     }
 
+    /// <summary>Reports an object without records if it is an error message or an empty query result.</summary>
     private void ReportEmpty(Frame response)
     {
         if ((response["error"] ?? response["message"]) is { Text.Length: > 0 } error
@@ -150,6 +157,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         Count++;
     }
 
+    /// <summary>A key's index in <c>Keys</c>, ignoring case and punctuation; -1 if it is not read.</summary>
     private static int IndexOf(ReadOnlySpan<byte> name)
     {
         if (name.Length > LongestKey) return -1;
@@ -183,6 +191,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         /// <summary>The time and value of a Prometheus sample.</summary>
         public double[] Pair { get; } = new double[2];
 
+        /// <summary>How many of those two have been read.</summary>
         public int Items { get; set; }
 
         /// <summary>The index in <c>Keys</c> of this object's or array's key; -1 if that key is not read.</summary>
@@ -192,6 +201,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
 
         public SourcePosition At { get; private set; }
 
+        /// <summary>The number of records that had been found when it opened.</summary>
         public int CountBefore { get; private set; }
 
         public bool IsEmptyResult { get; set; }

@@ -70,8 +70,8 @@ internal sealed class LeaderClocks
             if (IsAhead([.. leader.Where(entry => !entry.IsForcedForward).Select(entry => entry.Seconds)],
                 minPlausible))
                 wrong.Add(new WrongClock(leader.Key, Quantile(0.75, beforeOwn) - upperQuartile, IsLowerBound: false));
-            else if (EstimateLag(beforeOwn, afterOwn, upperQuartile) is > MinLagSeconds and var behind)
-                wrong.Add(new WrongClock(leader.Key, -behind, IsLowerBound: Quantile(0.5, beforeOwn) < minPlausible));
+            else if (EstimateLag(beforeOwn, afterOwn, upperQuartile) is var lag && lag > MinLagSeconds)
+                wrong.Add(new WrongClock(leader.Key, -lag, IsLowerBound: Quantile(0.5, beforeOwn) < minPlausible));
         }
     }
 
@@ -84,13 +84,13 @@ internal sealed class LeaderClocks
     /// This network's shortest plausible block interval: the median, over leaders, of the shortest intervals after
     /// their blocks. The median is robust to a few skewed clocks.
     /// </summary>
-    private static double EstimateShortestInterval(IReadOnlyList<(Header From, Header To, double Seconds)> steps) =>
-        Quantile(0.5,
-    [
-        .. steps.Where(step => step.Seconds > Clamped)
+    private static double EstimateShortestInterval(IReadOnlyList<(Header From, Header To, double Seconds)> steps)
+    {
+        IEnumerable<double> shortestByLeader = steps.Where(step => step.Seconds > Clamped)
             .GroupBy(step => step.From.Proposer ?? "", step => step.Seconds)
-            .Select(group => Quantile(0.02, [.. group.Order()])).Order(),
-    ]);
+            .Select(intervals => Quantile(0.02, [.. intervals.Order()]));
+        return Quantile(0.5, [.. shortestByLeader.Order()]);
+    }
 
     private static bool IsAhead(double[] after, double minPlausible)
     {
@@ -100,6 +100,7 @@ internal sealed class LeaderClocks
         return tooSoon >= MinBlocks && tooSoon >= MinShare * after.Length;
     }
 
+    /// <summary>The smaller of two estimates: by how much the long intervals before a leader's blocks fall short of the usual ones, and by how much the intervals after them exceed those.</summary>
     private static double EstimateLag(double[] before, double[] after, double upperQuartile)
     {
         const int MinBlocks = 8;
@@ -122,8 +123,10 @@ internal sealed class LeaderClocks
 /// parent's.</param>
 internal sealed record WrongClock(string Leader, double Ahead, bool IsLowerBound)
 {
-    public override string ToString() => FormattableString.Invariant($"the clock of {Leader} is ")
-        + FormattableString.Invariant(
-            $"{(IsLowerBound ? "" : "about ")}{Math.Abs(Ahead):0.0} s {(IsLowerBound ? "or more " : "")}")
-        + (Ahead > 0 ? "ahead of the others" : "behind the others");
+    public override string ToString()
+    {
+        string seconds = FormattableString.Invariant($"{Math.Abs(Ahead):0.0} s");
+        string amount = IsLowerBound ? $"{seconds} or more" : $"about {seconds}";
+        return $"the clock of {Leader} is {amount} {(Ahead > 0 ? "ahead of" : "behind")} the others";
+    }
 }

@@ -8,7 +8,7 @@ internal static class LimitedTimestamps
     /// <summary>Timestamps have milliseconds, and a file's format may round them.</summary>
     private const double Rounding = 0.0015;
 
-    /// <summary>Dates each limited block back from the first later one that is not, or else from the last.</summary>
+    /// <summary>Corrects each block whose timestamp was limited in that way: it is dated one median interval before the next block, working backwards, but never earlier than written.</summary>
     /// <param name="written">Blocks by height.</param>
     public static Header[] Restored(Header[] written)
     {
@@ -23,6 +23,7 @@ internal static class LimitedTimestamps
             restored[i] = written[i] with { Seconds = Math.Max(written[i].Seconds, restored[i + 1].Seconds - usual) };
         return restored;
 
+        // Null at the ends of the data, and at a gap in the heights.
         double? StepTo(int i) => i > 0 && i < written.Length && written[i].Height == written[i - 1].Height + 1
             ? written[i].Seconds - written[i - 1].Seconds
             : null;

@@ -37,22 +37,19 @@ internal sealed class MeasuredData
                 using Stream bytes = open(name);
                 Read(new DataFile(name, bytes, cancel));
             }
-            catch (Exception failed) when (failed is IOException or UnauthorizedAccessException or InvalidDataException)
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
             {
-                throw new ScenarioException($"'{name}' cannot be read: {InputFile.Reason(failed, name, name)}");
+                throw new ScenarioException($"'{name}' cannot be read: {InputFile.Reason(e, name, name)}");
             }
 
-            if (headers.Current is [var first, ..] all)
-                Use.Use(
-                    $"{name}: {all.Count:N0} headers, heights {all.Min(header => header.Height)} to {all.Max(header =>
-                    header.Height)}{(first is { View: null } or { Proposer: null }
-                        ? "" : ", with views and proposers")}");
+            if (headers.Current.Count > 0) RecordHeaders(name, headers.Current);
         }
 
         Chain = new ObservedChain(headers.Files);
-        if (Chain.Count == 0 && Use.Ignored is [var only, ..] && Use.Ignored.All(data =>
-            data.Reason is IgnoredAs.FailedRequest or IgnoredAs.CutOff) && metrics.IsEmpty && pings.IsEmpty)
-            throw new ScenarioException($"no usable data: {only}; fetch the data again");
+        bool hasNoData = Chain.Count == 0 && metrics.IsEmpty && pings.IsEmpty;
+        if (hasNoData && Use.Ignored is [var firstProblem, ..]
+            && Use.Ignored.All(data => data.Reason is IgnoredAs.FailedRequest or IgnoredAs.CutOff))
+            throw new ScenarioException($"no usable data: {firstProblem}; fetch the data again");
     }
 
     /// <summary>Reads files from the disk; null if that is interrupted.</summary>
@@ -113,6 +110,13 @@ internal sealed class MeasuredData
         if (!pings.IsEmpty) Use.Ignore(IgnoredAs.NotNeeded, "pings", "all pings: only 'flowsim fit' uses them");
     }
 
+    private void RecordHeaders(string name, List<Header> ofFile)
+    {
+        (ulong lowest, ulong highest) = (ofFile.Min(header => header.Height), ofFile.Max(header => header.Height));
+        string details = ofFile[0] is { View: not null, Proposer: not null } ? ", with views and proposers" : "";
+        Use.Use($"{name}: {ofFile.Count:N0} headers, heights {lowest} to {highest}{details}");
+    }
+
     private static FileStream Open(string path)
     {
         if (Directory.Exists(path)) throw new ScenarioException($"'{path}' is a directory; a file is needed");
@@ -121,6 +125,7 @@ internal sealed class MeasuredData
         return File.OpenRead(path);
     }
 
+    /// <summary>Detects a file's format from its first bytes, and reads it.</summary>
     private void Read(DataFile file)
     {
         headers.BeginFile();
@@ -152,9 +157,14 @@ internal sealed class MeasuredData
         using MemoryStream json = new();
         foreach (string line in file.Lines())
         {
-            string quoted = Regex.Replace(line.Replace('\'', '"'),
-                @"""[^""]*""|[-\w.+](?:[-\w.+/=]|:(?=\S))*", word => word.Value[0] == '"' ? word.Value
-                    : word.Value is "None" or "null" ? "null" : $"\"{word.Value}\"");
+            // Matches a quoted string, or a bare word such as a key, a number, a timestamp or base 64.
+            const string token = @"""[^""]*""|[-\w.+](?:[-\w.+/=]|:(?=\S))*";
+            string quoted = Regex.Replace(line.Replace('\'', '"'), token, word => word.Value switch
+            {
+                ['"', ..] => word.Value,
+                "None" or "null" => "null",
+                _ => $"\"{word.Value}\"",
+            });
             json.Write(Encoding.UTF8.GetBytes(quoted + "\n"));
             if (json.Length > InputFile.MaxData)
                 throw new ScenarioException($"{file.Name}: not JSON, and too large to convert; save it as JSON");

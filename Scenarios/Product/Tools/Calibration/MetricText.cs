@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>The Prometheus text format and OpenMetrics.</summary>
+/// <summary>Reads the Prometheus text format and OpenMetrics. A sample is a line such as <c>name{label="value"} 42 1767225600</c>: the selector of its series, a value, and an optional timestamp.</summary>
 internal static class MetricText
 {
     private const string Name = "[a-zA-Z_:][a-zA-Z0-9_:]*";
@@ -68,12 +68,15 @@ internal static class MetricText
     /// Whether a last line without a line break is complete. A truncated timestamp shows as far earlier than the
     /// series' previous one.
     /// </summary>
-    private static bool IsComplete(string line, Dictionary<string, MetricSeries?> seriesBySelector) =>
-        Sample.Match(line) is { Success: true, Groups: var parts }
-        && (seriesBySelector.GetValueOrDefault(parts["series"].Value)?.Samples is not [.., var last]
-            || (ParseNumber(parts["time"].Value) is var time && double.IsFinite(time)
-                && Math.Abs(Moment.OfNumber(time) - last.Seconds) < last.Seconds / 2));
+    private static bool IsComplete(string line, Dictionary<string, MetricSeries?> seriesBySelector)
+    {
+        if (Sample.Match(line) is not { Success: true, Groups: var parts }) return false;
+        if (seriesBySelector.GetValueOrDefault(parts["series"].Value)?.Samples is not [.., var previous]) return true;
+        double time = ParseNumber(parts["time"].Value);
+        return double.IsFinite(time) && Math.Abs(Moment.OfNumber(time) - previous.Seconds) < previous.Seconds / 2;
+    }
 
+    /// <summary>Whether a text has labels or flow-go's prefix, and so is no ordinary word of another format.</summary>
     private static bool IsSelector(string text) =>
         text.EndsWith('}') || text.StartsWith("consensus_", StringComparison.Ordinal);
 

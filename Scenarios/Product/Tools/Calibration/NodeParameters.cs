@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Calibration;
 /// <param name="Flags">Flags with their values.</param>
 /// <param name="Gains">Controller gains with their values.</param>
 /// <param name="HasProfileFlags">Whether all flags are known to be the profile's.</param>
-/// <param name="HasProfileGains">Whether all gains are.</param>
+/// <param name="HasProfileGains">Whether all gains are known to be the profile's.</param>
 internal sealed record GivenParameters(
     IReadOnlyList<YamlEntry> Flags, IReadOnlyList<YamlEntry> Gains, bool HasProfileFlags, bool HasProfileGains)
 {
@@ -42,13 +42,14 @@ internal sealed record GivenParameters(
     {
         SourcePosition at = new("--gains", 1, 1);
         List<YamlEntry> gains = [];
+        // Accepts "KP=2,KI=0.6" as well as "KP: 2; KI: 0.6".
         foreach (string part in Regex.Split(Regex.Replace(text.Trim(), " *[=:] *", "="), "[,; ]+"))
         {
             if (part.Split('=') is not [var written, var value] || Suggestions.Same(written, GainNames) is not { } name
                 || !double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out _))
                 throw new ScenarioException(
                     $"--gains: '{part}' is not a gain with a value; write KP=2,KI=0.6,KD=3, or '{AsProfile}'");
-            gains.Add(new YamlEntry(new YamlScalar(at, name, false), new YamlScalar(at, value, false)));
+            gains.Add(new(new YamlScalar(at, name, IsQuoted: false), new YamlScalar(at, value, IsQuoted: false)));
         }
 
         new YamlMapping(at, gains).RejectDuplicates();
@@ -61,6 +62,7 @@ internal sealed record GivenParameters(
 /// <param name="Levels">The values that are simulated, the most plausible first. Durations are in seconds.</param>
 internal sealed record UnknownParameter(string Key, IReadOnlyList<double> Levels)
 {
+    /// <summary>Whether it is one of cruise control's gains KP, KI and KD, and not a flag with a duration.</summary>
     public bool IsGain => Key is ['K', _];
 
     /// <summary>Formats a value for a scenario file.</summary>
@@ -84,9 +86,12 @@ internal sealed class NodeParameters
 
     private static readonly SourcePosition Origin = new("the fitted parameters", 1, 1);
 
+    /// <summary>The profile's parameters with the given ones over them, as YAML and parsed.</summary>
     private readonly YamlMapping written;
-    private readonly YamlScalar? roleFlags;
     private readonly Parameters start;
+
+    /// <summary>The flags that are no consensus parameters, which the fitted profile keeps.</summary>
+    private readonly YamlScalar? roleFlags;
     private readonly bool knowsTimeout;
     private readonly double margin;
 
@@ -113,9 +118,9 @@ internal sealed class NodeParameters
         double ceiling = given.Has(MaxViewFlag) ? cruise.MaxViewDuration.TotalSeconds : double.MaxValue;
         double minView = Math.Min(cruise.MinViewDuration.TotalSeconds, 0.6 * viewSeconds);
         double delay = cruise.FallbackProposalDelay.TotalSeconds;
-        UnknownParameter[] all = !cruise.Enabled
-            ? [CreateUnknown(FallbackFlag, [delay, 0, delay / 2, delay + 0.1, delay + 0.3, viewSeconds])]
-            :
+        // The levels to simulate, the most plausible first. Without cruise control, only the fallback delay matters.
+        UnknownParameter[] all = cruise.Enabled
+            ?
             [
                 CreateUnknown(MaxViewFlag,
                     Multiples(headroom, 1, 0.3, 1.6, 3, 6).Select(room => Math.Max(floor, viewSeconds + room))),
@@ -124,7 +129,8 @@ internal sealed class NodeParameters
                 CreateUnknown("KP", Multiples(cruise.Kp, 1, 0.4, 2)),
                 CreateUnknown("KI", Multiples(cruise.Ki, 1, 0.1, 0.4, 2)),
                 CreateUnknown("KD", Multiples(cruise.Kd, 1, 0.25, 2)),
-            ];
+            ]
+            : [CreateUnknown(FallbackFlag, [delay, 0, delay / 2, delay + 0.1, delay + 0.3, viewSeconds])];
         Unknown = [.. all.Where(parameter => !given.Has(parameter.Key) && parameter.Levels.Count > 1)];
     }
 
@@ -169,9 +175,9 @@ internal sealed class NodeParameters
     {
         string key = ParameterFormat.Constants.Key;
         YamlMapping changed = flags.Aggregate(under, (all, flag) => Yaml.With(all, flag.Key.Text, flag.Value));
-        return gains.Count == 0 ? changed : Yaml.With(changed, key, gains.Aggregate(
-            under.Find(key) as YamlMapping ?? new YamlMapping(Origin, []),
-            (all, gain) => Yaml.With(all, gain.Key.Text, gain.Value)));
+        if (gains.Count == 0) return changed;
+        YamlMapping constants = under.Find(key) as YamlMapping ?? new YamlMapping(Origin, []);
+        return changed.With(key, gains.Aggregate(constants, (all, gain) => all.With(gain.Key.Text, gain.Value)));
     }
 
     private static YamlEntry Entry(string key, string value) => new(Yaml.Word(key), Yaml.Word(value));

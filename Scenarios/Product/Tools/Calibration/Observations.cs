@@ -27,7 +27,7 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IObservation
     public Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate baseModel)
     {
         int shortLength = Math.Min(windowLength, CovarianceWindow);
-        // Both the measured and the simulated means come from a finite number of windows.
+        // Both the measured and the simulated means come from a finite number of windows. The covariance of the short windows is then scaled to the full length.
         double varianceFactor =
             1.0 / (times.Count / windowLength) + 1.0 / ComputeWindows(baseModel, windowLength).Length;
         return new Covariance([.. choices.Select(choice => ComputeWindows(choice, shortLength))],
@@ -91,6 +91,7 @@ internal static class BlockIntervalStatistics
     {
         double[] sorted = [.. intervals];
         Array.Sort(sorted);
+        // Capping the intervals keeps stalls out of the mean and the autocorrelations.
         double cap = 2 * Quantile(sorted, 0.5);
         double[] capped = [.. intervals.Select(time => Math.Min(time, cap))];
         double mean = capped.Average();
@@ -156,7 +157,7 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
     public double[] Predict(Candidate choice) => BlockIntervalStatistics.Mean(SimulateSamples(choice));
 
     public Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate baseModel) =>
-        new([SimulateSamples(baseModel)], 1, [.. Shares.Select(_ => 0.005 + rounding)]);
+        new([SimulateSamples(baseModel)], varianceFactor: 1, modelErrors: [.. Shares.Select(_ => 0.005 + rounding)]);
 
     /// <summary>Statistics of simulated ping samples of the measured size, up to <see cref="MaxPingsPerSample"/>.
     /// </summary>
@@ -164,14 +165,19 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
     {
         NetworkSpec network = choice.Scenario.Network;
         KeyedRandom.Purpose draws = new KeyedRandom(1).For("pings of a fit");
+        // Most candidate models have the same jitter, and so share their samples.
         (double, double, double, double) jitter = (network.JitterPerMillion.Body[Quantiles.Bins / 2],
             network.JitterPerMillion.Body[Quantiles.Bins - 1], network.SpikeChancePerMillion,
             network.SpikeExtraPerMillion);
         if (samplesByJitter.TryGetValue(jitter, out double[][]? cached)) return cached;
-        return samplesByJitter[jitter] = [.. Enumerable.Range(0, SampleCount).Select(set => ComputeTailQuantiles(
-            [.. Enumerable.Range(0, Math.Min(times.Count, MaxPingsPerSample))
-                .Select(ping => OneWay(set, ping, 0) + OneWay(set, ping, 1))]))];
+        int pingCount = Math.Min(times.Count, MaxPingsPerSample);
+        return samplesByJitter[jitter] =
+            [.. Enumerable.Range(0, SampleCount).Select(set => ComputeTailQuantiles(DrawRoundTrips(set)))];
 
+        double[] DrawRoundTrips(int set) =>
+            [.. Enumerable.Range(0, pingCount).Select(ping => OneWay(set, ping, 0) + OneWay(set, ping, 1))];
+
+        // As a multiple of the base latency.
         double OneWay(int set, int ping, int direction)
         {
             ulong randomKey = (ulong)(2 * ping + direction);
@@ -203,10 +209,14 @@ internal sealed class DashboardFigure(MetricDefinition metric, double value, dou
 
     public double[] Predict(Candidate choice) => [choice.Runs.Average(ComputeScrapedMean)];
 
-    public Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate baseModel) => new(
-        [.. choices.Select(choice => choice.Runs.Select(run => (double[])[ComputeScrapedMean(run)]).ToArray())],
-        1.0 / baseModel.Runs.Count,
-        [Math.Sqrt(error * error + Math.Pow(metric.Criterion.Margin.InUnit(value) ?? 0, 2))]);
+    public Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate baseModel)
+    {
+        // Each run is one window. The model error is the metric's equivalence margin.
+        double[][][] windowsByModel =
+            [.. choices.Select(choice => choice.Runs.Select(run => (double[])[ComputeScrapedMean(run)]).ToArray())];
+        double totalError = Math.Sqrt(error * error + Math.Pow(metric.Criterion.Margin.InUnit(value) ?? 0, 2));
+        return new Covariance(windowsByModel, varianceFactor: 1.0 / baseModel.Runs.Count, [totalError]);
+    }
 
     /// <summary>
     /// The gauge's mean as Prometheus scrapes of a run would show it. The target-duration gauge holds each value until
@@ -217,9 +227,9 @@ internal sealed class DashboardFigure(MetricDefinition metric, double value, dou
         if (metric.FlowGo is not MetricSamples.Target) return run[metric.Name] ?? value;
         ViewRow[] views = [.. run.Views.Rows.Where(view => double.IsFinite(view.TargetSeconds + view.PublishedSeconds))
             .TakeLast(CandidateModels.IntervalsPerRun)];
-        return views.Length < 2 ? value
-            : views.Zip(views.Skip(1), (view, next) => view.TargetSeconds
-                * (next.PublishedSeconds - view.PublishedSeconds)).Sum()
-            / (views[^1].PublishedSeconds - views[0].PublishedSeconds);
+        if (views.Length < 2) return value;
+        double weightedSum = views.Zip(views.Skip(1),
+            (view, next) => view.TargetSeconds * (next.PublishedSeconds - view.PublishedSeconds)).Sum();
+        return weightedSum / (views[^1].PublishedSeconds - views[0].PublishedSeconds);
     }
 }

@@ -3,12 +3,14 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Calibration;
 
 /// <summary>A real network's block headers, merged and sorted by height.</summary>
+/// <remarks>The constructor aligns the files' clocks, corrects the timestamps after long halts, leaves out those of skewed clocks (misdated blocks), and derives the block intervals and the view rate from the rest.</remarks>
 internal sealed class ObservedChain
 {
     /// <summary>Two files are from the same chain if their timestamps for equal heights have a constant offset, within
     /// this many seconds.</summary>
     private const double SameClock = 0.2;
 
+    /// <summary>The headers with usable timestamps, each with the index of its file.</summary>
     private readonly List<(Header Header, int File)> headers = [];
     private readonly List<string> notes = [];
     private readonly List<(IgnoredAs, string)> ignored = [];
@@ -44,6 +46,7 @@ internal sealed class ObservedChain
         RejectViewJumps(all);
         bool IsRounded(double step) => Array.TrueForAll(all, header =>
             Math.Abs(header.Seconds / step - Math.Round(header.Seconds / step)) < 1e-4);
+        // Few headers could be multiples of a tenth by chance, so they are tested for whole seconds.
         IsCoarse = all.Length > 2 && IsRounded(all.Length > BlockIntervalStatistics.Min ? 0.1 : 1);
         all = LimitedTimestamps.Restored(all);
         for (int i = 0; i < all.Length; i++) headers[i] = (all[i], headers[i].File);
@@ -128,8 +131,8 @@ internal sealed class ObservedChain
         const double StallFactor = 10;
         (Header From, Header To)[] steps = [.. headers.Zip(headers.Skip(1))
             .Where(pair => pair.First.File == pair.Second.File)
-            .Select(pair => (pair.First.Header, pair.Second.Header))
-            .Where(step => step.Item2.Seconds >= step.Item1.Seconds)];
+            .Select(pair => (From: pair.First.Header, To: pair.Second.Header))
+            .Where(step => step.To.Seconds >= step.From.Seconds)];
         if (steps.Length == 0) return null;
         steps = KeepLatestRate(steps);
         double usual = Math.Max(steps.Select(SecondsPerBlock).Order().ElementAt(steps.Length / 2), IsCoarse ? 1 : 0);
@@ -141,10 +144,9 @@ internal sealed class ObservedChain
             notes.Add(FormattableString.Invariant(
                 $"the chain stalled for {stalledSeconds:N0} s, which the view time excludes"));
         bool knowsViews = headers.TrueForAll(entry => entry.Header.View is not null);
-        return new ChainSpeed(
-            moving.Sum(step => knowsViews ? (double)(step.To.View!.Value - step.From.View!.Value)
-                : step.To.Height - step.From.Height),
-            knowsViews, moving.Sum(step => step.To.Seconds - step.From.Seconds));
+        double views = moving.Sum(step =>
+            knowsViews ? (double)(step.To.View!.Value - step.From.View!.Value) : step.To.Height - step.From.Height);
+        return new ChainSpeed(views, knowsViews, moving.Sum(step => step.To.Seconds - step.From.Seconds));
     }
 
     /// <summary>
@@ -192,6 +194,7 @@ internal sealed class ObservedChain
     private Header[] InterpolateMisdated(Header[] all)
     {
         if (headers.Count is 0 || headers.Count == all.Length) return all;
+        // The index of the next usable header. Both lists are in height order.
         int next = 0;
         return [.. all.Select(header =>
         {
@@ -210,7 +213,8 @@ internal sealed class ObservedChain
         LeaderClocks clocks = new([.. Pairs]);
         notes.AddRange(clocks.Wrong.Select(wrong => wrong.ToString()));
         HashSet<string?> skewed = new(clocks.Wrong.Select(wrong => wrong.Leader));
-        if (headers.RemoveAll(entry => skewed.Contains(entry.Header.Proposer)) is > 0 and var bySkewed)
+        int bySkewed = headers.RemoveAll(entry => skewed.Contains(entry.Header.Proposer));
+        if (bySkewed > 0)
             ignored.Add((IgnoredAs.Misdated,
                 $"the times of {Words.Count(bySkewed, "block")}: proposer with clock skew"));
         int others = headers.RemoveAll(entry => clocks.Misdated.Contains(entry.Header));

@@ -1,10 +1,7 @@
 namespace FlowSim.Scenarios.Calibration;
 
 /// <summary>Infers from block headers which consensus nodes were offline, and when.</summary>
-/// <remarks>
-/// Each view's leader is drawn independently. An offline node misses its turns as leader and proposes no block. Over a
-/// few minutes other nodes also propose none by chance, so a short outage cannot be attributed to a node.
-/// </remarks>
+/// <remarks>Each view's leader is drawn independently. An offline node misses its turns as leader and proposes no block. The inference finds the stalls and the missed turns, and each leader's long silences. It then greedily takes the silence that best explains the missed turns as an outage, until none is significant. Over a few minutes other nodes also propose no block by chance, so the remaining bursts of missed turns become outages of unidentified nodes.</remarks>
 internal sealed class OfflineInference
 {
     /// <summary>A view that takes this many median block intervals counts as a stall.</summary>
@@ -44,10 +41,16 @@ internal sealed class OfflineInference
         {
             ulong lost = to.View!.Value - from.View!.Value - 1;
             if (to.Seconds - from.Seconds > StallFactor * median * (lost + 1))
-                absences.Add(new Absence(null, Leaders.Count / 3 + 1, from.Seconds, to.Seconds) { IsHalt = true });
-            // An offline leader also orphans the previous block, whose votes were sent to it.
-            else for (ulong turn = 1; turn < Math.Max(2, lost) && lost > 0; turn++)
-                missed.Add(new MissedTurn(from.View.Value + turn, from.Seconds));
+            {
+                int thirdOfNodes = Leaders.Count / 3 + 1;
+                absences.Add(new Absence(Node: null, thirdOfNodes, from.Seconds, to.Seconds) { IsHalt = true });
+            }
+            else if (lost > 0)
+            {
+                // An offline leader also orphans the previous block, whose votes were sent to it. So one of several lost views is no missed turn.
+                for (ulong turn = 1; turn < Math.Max(2, lost); turn++)
+                    missed.Add(new MissedTurn(from.View.Value + turn, from.Seconds));
+            }
         }
 
         offlineAtTurn = new int[missed.Count];
@@ -114,6 +117,7 @@ internal sealed class OfflineInference
         Attribute(absence);
     }
 
+    /// <summary>Counts an outage's nodes as offline at the missed turns, and in the silences, that it overlaps.</summary>
     private void Attribute(Absence absence)
     {
         int end = CountTurnsBefore(turn => turn.Seconds <= absence.Until);
@@ -137,6 +141,7 @@ internal sealed class OfflineInference
     private Absence? FindLikeliestOutage()
     {
         double backgroundRate = Math.Max(1, Unexplained) / (double)Math.Max(1, Views);
+        // The log likelihood ratio of one missed turn, with one more node offline against as many as are known.
         double[] weights = [.. Enumerable.Range(0, offlineAtTurn.DefaultIfEmpty().Max() + 1)
             .Select(nodes => Math.Log(1 + LeaderChance / (backgroundRate + nodes * LeaderChance)))];
         (double Evidence, Silence? Found) best = (MinEvidence, null);
@@ -154,6 +159,7 @@ internal sealed class OfflineInference
 
         if (best.Found is not { } found) return null;
         found.HasOutage = true;
+        // The outage begins and ends halfway between the leader's blocks and the outermost missed turns.
         return new Absence(found.Leader, 1, (found.From.Seconds + missed[found.First].Seconds) / 2,
             (missed[found.End - 1].Seconds + found.Until.Seconds) / 2);
     }

@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Generates a scenario from a recorded period and the outages inferred from its headers.</summary>
+/// <summary>Generates the scenario with which <c>flowsim relive</c> simulates a recorded period of a real network again, with the outages and slow leaders inferred from its block headers.</summary>
 /// <param name="inference">The inferred leaders and outages.</param>
 /// <param name="profile">The profile, as a scenario refers to it.</param>
 /// <param name="epoch">The profile's epoch plan.</param>
@@ -17,9 +17,7 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference in
     /// <summary>The name of the parameter set with the user's alternative flags.</summary>
     public const string OtherFlags = "other-flags";
 
-    /// <summary>
-    /// The length of the random outages that simulate unexplained missed turns: a minute, as in the Flow profiles.
-    /// </summary>
+    /// <summary>The length of the random outages that stand for the missed leader turns which no inferred outage explains: a minute, as in the Flow profiles.</summary>
     private const double OutageSeconds = 60;
 
     private const string NodesHeader = "id,role,weight,region,operator";
@@ -43,8 +41,8 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference in
             double halted = inference.Absences.Where(absence => absence.IsHalt).Sum(absence => absence.Seconds);
             double withoutStalls = (Seconds - halted) / Math.Max(1, inference.Views);
             double withStalls = Seconds / (double)Math.Max(1, inference.Views);
-            return withoutStalls * (1 - Tolerance) < planned && planned < withStalls * (1 + Tolerance) ? planned
-                : withoutStalls;
+            bool fitsProfile = withoutStalls * (1 - Tolerance) < planned && planned < withStalls * (1 + Tolerance);
+            return fitsProfile ? planned : withoutStalls;
         }
     }
 
@@ -65,7 +63,11 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference in
     {
         long target = Math.Max(1, (long)Math.Round(epoch.Views * ViewSeconds));
         string[] faults = [.. inference.Absences.Select(FaultOf), .. inference.Late.Select(SlowLinkOf)];
+        // The share of views whose leader was offline equals the share of time for which a node is.
         double share = inference.Unexplained / (double)Math.Max(1, inference.Views);
+        string question = flags is null
+            ? "Does the simulation match the recorded period?"
+            : "What would other flags have changed in this period?";
         string[] lines =
         [
             YamlEdit.Comment($"Written by: {command}").TrimEnd(),
@@ -73,8 +75,7 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference in
             "format: 2",
             "scenarios:",
             "  - name: past-days",
-            $"    question: {(flags is null ? "Does the simulation match the recorded period?"
-                : "What would other flags have changed in this period?")}",
+            $"    question: {question}",
             $"    profile: {Quote.Yaml(profile)}",
             $"    nodes: {Quote.Yaml(nodes)}          # add the regions that you know",
             Invariant($"    epoch: {{ views: {epoch.Views}, target-duration: {target}s }}"),

@@ -17,6 +17,7 @@ internal sealed record PingPath(string File, string Host, List<double> Times)
         get
         {
             double median = Median, step = 1;
+            // Find the largest power of ten of which all those times are multiples.
             while (step > 1e-9 && Times.Exists(time =>
                 time >= median && Math.Abs(time / step - Math.Round(time / step)) > 1e-4)) step /= 10;
             return median > 0 ? step / median : 1;
@@ -47,16 +48,20 @@ internal sealed class PingLog(DataUse use)
         + $@"|bytes, {Number} ms \(",
         RegexOptions.ExplicitCapture);
 
+    /// <summary>Matches what may be an IPv4 or IPv6 address.</summary>
     private static readonly Regex Address = new(
         @"(?<![0-9.])[0-9]{1,3}(\.[0-9]{1,3}){3}(?![-\w]|\.\w)|(?<![\w:])[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,8}",
         RegexOptions.ExplicitCapture);
 
+    /// <summary>Matches a reply without an address: fping's <c>HOST : [</c>, ping's <c>from HOST</c>, or just <c>time=</c>.</summary>
     private static readonly Regex NamedHost = new(@"^(?<host>\S+) +: \[|\bfrom (?<host>[^\s:]+)|\btime[=<]",
         RegexOptions.ExplicitCapture);
 
     private static readonly Regex Banner = new(@"\bping(ing)?\b|пакетами|icmp_seq", RegexOptions.IgnoreCase);
 
     private readonly List<PingPath> paths = [];
+
+    /// <summary>For each host, the path to which the current ping run adds.</summary>
     private readonly Dictionary<(string File, string Host), PingPath> currentPaths = [];
     private int count;
 
@@ -148,6 +153,9 @@ internal sealed class PingLog(DataUse use)
     }
 
     private static string? AddressIn(string line) => Address.Matches(line)
-        .Select(match => match.Value is [.., not ':', ':'] or [.., ':', ':', ':'] ? match.Value[..^1] : match.Value)
-        .FirstOrDefault(text => IPAddress.TryParse(text, out _));
+        .Select(match => WithoutFinalColon(match.Value)).FirstOrDefault(text => IPAddress.TryParse(text, out _));
+
+    /// <summary>Drops the colon that ping prints after an address. An IPv6 address may itself end in two.</summary>
+    private static string WithoutFinalColon(string text) =>
+        text is [.., not ':', ':'] or [.., ':', ':', ':'] ? text[..^1] : text;
 }

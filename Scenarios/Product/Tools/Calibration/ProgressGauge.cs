@@ -1,6 +1,6 @@
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>How one node's view or finalized height advanced, without restarts, stalls and stale samples.</summary>
+/// <summary>Estimates from a Prometheus gauge how fast one node's view or finalized height advanced, leaving out restarts, stalls and stale samples.</summary>
 /// <remarks>
 /// flow-go's gauges are 0 from a restart to the first update. Prometheus repeats a node's last sample for five minutes
 /// after the node went offline, and also whenever the query's step is shorter than the scrape interval. So only the
@@ -11,9 +11,12 @@ internal sealed class ProgressGauge
     /// <summary>The number of gauge changes over which the typical rate is taken, to smooth scrape jitter.</summary>
     private const int Window = 5;
 
+    /// <summary>An interval that is off by this many views from the usual rate may be a stall or a catch-up.</summary>
     private const double StallViews = 10;
 
+    /// <summary>The first sample of each value.</summary>
     private readonly MetricSample[] points;
+
     /// <summary>For each interval between two points, whether the gauge rose at about its usual rate.</summary>
     private readonly bool[] isRegular;
 
@@ -23,12 +26,13 @@ internal sealed class ProgressGauge
         MetricSample[] nonZero = [.. series.Samples.Where(sample => sample.Value > 0)];
         Zeros = series.Samples.Count - nonZero.Length;
         // Keep the first sample of each value. Skip an initial value that repeats, as its age is unknown.
-        points = [.. nonZero.Where((sample, i) => i > 0 ? sample.Value != nonZero[i - 1].Value
-            : nonZero.Length == 1 || sample.Value != nonZero[1].Value)];
+        points = [.. nonZero.Where((sample, i) =>
+            i == 0 ? nonZero.Length == 1 || sample.Value != nonZero[1].Value : sample.Value != nonZero[i - 1].Value)];
         isRegular = new bool[Math.Max(0, points.Length - 1)];
         int lag = Math.Clamp(isRegular.Length / 4, 1, Window);
-        double[] viewTimes = [.. points.Zip(points.Skip(lag), (from, to) => (to.Seconds - from.Seconds)
-            / (to.Value - from.Value)).Where(viewTime => viewTime > 0 && double.IsFinite(viewTime)).Order()];
+        double[] viewTimes = [.. points
+            .Zip(points.Skip(lag), (from, to) => (to.Seconds - from.Seconds) / (to.Value - from.Value))
+            .Where(viewTime => viewTime > 0 && double.IsFinite(viewTime)).Order()];
         if (viewTimes.Length == 0) return;
         double medianViewTime = viewTimes[viewTimes.Length / 2];
         double step = points.Zip(points.Skip(1), (from, to) => to.Seconds - from.Seconds).Order()
@@ -99,6 +103,7 @@ internal sealed class ProgressGauge
         if (seconds < Series.Samples[0].Seconds || seconds > Series.Samples[^1].Seconds) return false;
         int at = Array.BinarySearch(points, new MetricSample(seconds, 0),
             Comparer<MetricSample>.Create((sample, other) => sample.Seconds.CompareTo(other.Seconds)));
+        // A negative result is the complement of the next point's index.
         int interval = at >= 0 ? Math.Clamp(at - 1, 0, isRegular.Length - 1) : ~at - 1;
         if (interval < 0 || interval >= isRegular.Length || !isRegular[interval]) return true;
         // An interval with a normal mean rate can still hide a node that was stuck and then caught up.

@@ -1,8 +1,6 @@
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>
-/// A lasting change of rate in a series of views or heights. Both rates are in seconds per view or block.
-/// </summary>
+/// <summary>A lasting change in how fast a node's view or height gauge advances. Both values are in seconds per view or block.</summary>
 internal sealed record RateChange(double Before, double After)
 {
     /// <summary>The fewest samples and seconds over which a rate is averaged, to smooth scrape jitter.</summary>
@@ -18,6 +16,7 @@ internal sealed record RateChange(double Before, double After)
     /// <param name="step">The median time between them.</param>
     public static RateChange? In(MetricSample[] points, double step)
     {
+        // Average the seconds per view over consecutive windows.
         List<double> paces = [];
         (int count, double views, double seconds) = (0, 0, 0);
         foreach ((MetricSample from, MetricSample to) in points.Zip(points.Skip(1)))
@@ -32,6 +31,7 @@ internal sealed record RateChange(double Before, double After)
         }
 
         if (paces.Count < 4) return null;
+        // Compare the 10th and 90th percentiles. If they differ enough, split the windows at their geometric mean.
         double[] sorted = [.. paces.Order()];
         int rare = Math.Max(1, (sorted.Length - 1) / 10);
         (double fast, double slow) = (sorted[rare], sorted[^(rare + 1)]);

@@ -14,7 +14,7 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>The verb <c>relive</c>: re-simulates a recorded period of a network from its block headers.</summary>
+/// <summary>The <c>relive</c> command: simulates a recorded period of a real network again. It infers the outages from the block headers, writes a scenario with them, runs it, and compares the result with the recording.</summary>
 /// <param name="files">The files with the headers.</param>
 /// <param name="profile">The profile's name, as a scenario in the results folder refers to it, and its file.</param>
 /// <param name="flags">Other flags to try; null for none.</param>
@@ -40,14 +40,19 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
     {
         if (MeasuredData.Of(files, error, cancel) is not { } data) return ExitCode.Interrupted;
         data.IgnoreAllButHeaders();
-        foreach (IgnoredData ignored in data.Use.Ignored.Where(_ => data.Chain.Blocks.Count < MinHeaders))
-            error.Write($"note: ignored {ignored}\n");
+        if (data.Chain.Blocks.Count < MinHeaders)
+        {
+            // Say what was ignored, as that may explain the error about too few headers below.
+            foreach (IgnoredData ignored in data.Use.Ignored) error.Write($"note: ignored {ignored}\n");
+        }
+
         RejectIncomplete(data.Chain.Blocks);
         (IReadOnlyList<Header> blocks, double totalSeconds, string? gap) =
             ContiguousHeaders.Of(data.Chain.Blocks, MinHeaders);
         if (gap is not null) data.Use.Ignore(IgnoredAs.TooFew, "", FormattableString.Invariant(
             $"{data.Chain.Blocks.Count - blocks.Count:N0} headers outside the longest complete stretch"));
-        List<string> notes = [.. data.Chain.NotesOfFiles, .. gap is null ? (string[])[] : [gap]];
+        List<string> notes = [.. data.Chain.NotesOfFiles];
+        if (gap is not null) notes.Add(gap);
         blocks = WithValidIds(blocks, notes);
         Profile baseProfile = Profile.Read(profile.File);
         OfflineInference inference = new(blocks);
@@ -73,6 +78,7 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
         {
             runs = simulated.Measured;
             ScenarioOutcome outcome = Evaluator.Evaluate(simulated);
+            // Without other flags there is only one set, so the answer uses the result without a comparison.
             ScenarioResult commonResult = Evaluator.CommonOutcome(simulated).Result;
             ComposedAnswer composed =
                 ResultText.Of(flags is null ? commonResult : outcome.Result, batch.Terminal.Context);
@@ -114,6 +120,7 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
         Dictionary<string, string> renamed = [];
         foreach (string id in taken.Order(StringComparer.Ordinal).ToArray())
         {
+            // A table's reader would take these two characters for Markdown.
             if (Scalars.Label.Takes(Yaml.Word(id)) && !id.AsSpan().ContainsAny('*', '[')) continue;
             string plain = "node-" + string.Concat(id.Where(char.IsAsciiLetterOrDigit).Take(64)), name = plain;
             for (int i = 2; !taken.Add(name); i++) name = FormattableString.Invariant($"{plain}-{i}");

@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Compares a recorded period with its re-simulation, for the terminal and the HTML report.</summary>
+/// <summary>Compares a recorded period of a real network with its simulation by <c>flowsim relive</c>, for the terminal and the HTML report. The report has a part each on whether they match, the effect of other flags, the block rate over time, the outages, and what headers cannot show.</summary>
 /// <param name="blocks">The recorded blocks.</param>
 /// <param name="totalSeconds">The time that all headers span, if some are missing; else null.</param>
 /// <param name="inference">The inferred leaders and outages.</param>
@@ -40,30 +40,29 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
         {
             Absence[] named = [.. inference.Absences.Where(absence => absence.Node is not null)];
             Absence[] halts = [.. inference.Absences.Where(absence => absence.IsHalt)];
-            return Words.Time(days.Seconds)
-                + (totalSeconds is { } all ? $" of {Words.Time(all)} (headers are missing)" : "")
-                + FormattableString.Invariant($": {blocks.Count:N0} blocks by ")
+            string ofTotal = totalSeconds is { } total ? $" of {Words.Time(total)} (headers are missing)" : "";
+            string stalls = halts.Length == 0 ? "" : $", {Words.Count(halts.Length, "stall")}";
+            return FormattableString.Invariant($"{Words.Time(days.Seconds)}{ofTotal}: {blocks.Count:N0} blocks by ")
                 + FormattableString.Invariant($"{inference.Leaders.Count} nodes, {LostPerThousand:0.0} lost views per ")
-                + $"1,000, {Words.Count(named.Length, "outage")} attributed to a node"
-                + (halts.Length == 0 ? "." : $", {Words.Count(halts.Length, "stall")}.");
+                + $"1,000, {Words.Count(named.Length, "outage")} attributed to a node{stalls}.";
         }
     }
 
     /// <summary>The metrics on which the recorded and simulated periods are compared.</summary>
-    private IReadOnlyList<ComparedFigure> Figures
+    private IReadOnlyList<RecordedMetric> Figures
     {
         get
         {
             double rate = blocks.Count / (double)days.Seconds;
             double longest = blocks.Zip(blocks.Skip(1)).Max(step => step.Second.Seconds - step.First.Seconds);
-            // Tolerance for lost views: the number of missed leader turns is random, and each loses two views.
+            // Two standard deviations of the difference between two Poisson counts of missed leader turns, each of which loses two views.
             double lostViewTolerance = 1000 * 2 * 2 * Math.Sqrt(2 * inference.Missed) / Math.Max(1, inference.Views);
             return
             [
-                new ComparedFigure("Blocks per second", rate, BlockRate.Rate, "0.000", 0.02 * rate),
-                new ComparedFigure("Lost views per 1,000", LostPerThousand, Lost, "0.0",
+                new RecordedMetric("Blocks per second", rate, BlockRate.Rate, "0.000", 0.02 * rate),
+                new RecordedMetric("Lost views per 1,000", LostPerThousand, Lost, "0.0",
                     Math.Max(1, lostViewTolerance)),
-                new ComparedFigure("Longest time without a new block, s", longest, FinalizedChain.LongestGap, "0",
+                new RecordedMetric("Longest time without a new block, s", longest, FinalizedChain.LongestGap, "0",
                     Math.Max(5, 0.25 * longest)),
             ];
         }
@@ -78,21 +77,19 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
     /// <param name="notes">Caveats about the data.</param>
     /// <param name="use">What was used and ignored.</param>
     public Sheet Page(string title, IReadOnlyList<Measurement> runs, IReadOnlyList<string> difference,
-        IReadOnlyList<string> notes, DataUse use) => new(title, Lead,
-        [
-            BuildComparisonPart(runs),
-            .. difference.Count == 0 ? (SheetPart[])[] :
-            [
-                new SheetPart("What would the other flags have changed?",
-                    string.Join(" ",
-                        ListMisfits(runs).Count == 0 ? difference : [$"{UnreliableWarning}.", .. difference]))
-                {
-                    IsSimulated = true,
-                },
-            ],
-            BuildBlockRatePart(runs), BuildOutagePart(), BuildLimitsPart(), use.Part,
-        ],
-        [$"Simulated with {Build.Name}.", .. notes]);
+        IReadOnlyList<string> notes, DataUse use)
+    {
+        List<SheetPart> parts = [BuildComparisonPart(runs)];
+        if (difference.Count > 0)
+        {
+            string effect = string.Join(" ", difference);
+            if (ListMisfits(runs).Count > 0) effect = $"{UnreliableWarning}. {effect}";
+            parts.Add(new SheetPart("What would the other flags have changed?", effect) { IsSimulated = true });
+        }
+
+        parts.AddRange([BuildBlockRatePart(runs), BuildOutagePart(), BuildLimitsPart(), use.Part]);
+        return new Sheet(title, Lead, [.. parts], [$"Simulated with {Build.Name}.", .. notes]);
+    }
 
     /// <summary>Opens an answer with whether the simulation matches, and adds the compared values to its Results.
     /// </summary>
@@ -107,7 +104,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
             Results = table with { Blocks = [.. table.Blocks, .. Figures.Select(BlockOf)] },
         };
 
-        ResultBlock BlockOf(ComparedFigure figure)
+        ResultBlock BlockOf(RecordedMetric figure)
         {
             IEnumerable<BlockRow> simulated = SetsOf(runs)
                 .Select(set => new BlockRow(set, FormatRange(ValuesOf(figure.Metric, runs, set), figure.Format)));
@@ -170,6 +167,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
             period => days.Seconds / period.Seconds < MaxRows, Periods[^1]);
         string[] sets = SetsOf(runs);
         int rows = (int)Math.Max(1, Math.Round(days.Seconds / (double)length));
+        // The extra element collects the blocks beyond the last row.
         double[] recorded = new double[rows + 1];
         foreach (Header block in blocks) recorded[Math.Min(rows, (int)((block.Seconds - start) / length))]++;
         double[][] simulated =
@@ -228,9 +226,13 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
         ],
     };
 
-    private string ListOfflineIn(double from, double until) => Words.List(
-        [.. inference.Absences.Where(absence => absence.ShareOf(from, until) > 0).Select(NameOf)
-            .Distinct()]) is var names and not "nobody" ? names : "";
+    private string ListOfflineIn(double from, double until)
+    {
+        string names = Words.List(
+            [.. inference.Absences.Where(absence => absence.ShareOf(from, until) > 0).Select(NameOf).Distinct()]);
+        // That is how an empty list is worded.
+        return names is "nobody" ? "" : names;
+    }
 
     private static string NameOf(Absence absence) => absence.Node
         ?? (absence.IsHalt ? "a third or more" : Words.Count(absence.Nodes, "unidentified node"));
@@ -274,7 +276,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
 /// <param name="Metric">The corresponding simulator metric.</param>
 /// <param name="Format">Its number format.</param>
 /// <param name="Margin">The tolerance beyond the range of the runs.</param>
-internal sealed record ComparedFigure(
+internal sealed record RecordedMetric(
     string Name, double Recorded, MetricDefinition Metric, string Format, double Margin)
 {
     public string RecordedText => Recorded.ToString(Format, CultureInfo.InvariantCulture);

@@ -1,6 +1,6 @@
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>The block intervals that no outage affected.</summary>
+/// <summary>Selects those of a real network's block intervals that no outage affected.</summary>
 /// <remarks>After a failed view or a stall the block-time controllers catch up and overshoot, so intervals reflect that
 /// transient, not the network. Candidate models have no outages, so they are compared with undisturbed periods
 /// only.</remarks>
@@ -15,11 +15,11 @@ internal sealed class SteadyIntervals
     /// </summary>
     private const double SettledTolerance = 0.06;
 
-    /// <summary>
-    /// Thresholds, in multiples of the usual block interval. <c>LostView</c> detects a failed view if views are
-    /// unknown; <c>Stall</c> detects a stall if they are known.
-    /// </summary>
-    private const double LostView = 2, Stall = 10;
+    /// <summary>If views are unknown, an interval this many times the usual one implies a failed view.</summary>
+    private const double LostView = 2;
+
+    /// <summary>An interval this many times the usual one is a stall.</summary>
+    private const double Stall = 10;
 
     public SteadyIntervals(ObservedChain chain)
     {
@@ -54,6 +54,7 @@ internal sealed class SteadyIntervals
 
         (Seconds, Dropped) = (kept, all.Count - kept.Count);
 
+        // If views are unknown, a long interval that is no stall has as many as fit into it.
         double CountViews(BlockInterval interval)
         {
             if (interval.Views is { } views) return views;

@@ -5,8 +5,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Streams a table of headers, round-trip times or Grafana series.</summary>
-/// <remarks><see cref="TableText"/> reads it in blocks of lines, each below a copy of the heading.</remarks>
+/// <summary>Streams a table of measurements: block headers, round-trip times or Grafana series.</summary>
+/// <remarks>The first row that is recognized as a heading decides which of the three it is, and so how the rows below are read. <see cref="TableText"/> splits the file in blocks of lines, each below a copy of the heading. A few damaged rows are tolerated, as an interrupted download leaves them.</remarks>
 internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples metrics, PingLog pings, DataUse use)
 {
     private const int BlockSize = 16 * 1024;
@@ -24,6 +24,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
 
     private static readonly string[] RoundTrip = ["rtt", "rtt ms", "ping", "ping ms", "ms"];
 
+    /// <summary>The names of the columns that identify a ping's network path; one column of each group is used.</summary>
     private static readonly string[][] PathEnds =
     [
         ["source", "src", "from"], ["node", "node id", "instance"],
@@ -37,6 +38,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     private static readonly Regex InMilliseconds = new(
         @"(?:(?<![\p{L}0-9])|(?<=\p{Ll})(?=M))(?i:ms|msecs?|millis|millise[ck]\p{L}*)(?!\p{L})");
 
+    /// <summary>Reads one row; null until a heading is found.</summary>
     private Action<IReadOnlyList<YamlScalar>>? readRow;
     private IReadOnlyList<YamlScalar> heading = [];
     private IReadOnlyList<YamlScalar> previous = [];
@@ -89,9 +91,14 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
             }
             else if (isCut) IgnoreCut(firstLine);
             else if (readRow is not null)
-                RecordDamage(new SourcePosition(file.Name, firstLine, 1).Error(error.At is { } at
+            {
+                // The error's own position is relative to the block, so replace it.
+                string problem = error.At is { } at
                     ? error.Message.Replace($"{new SourcePosition(at.File, at.Line, at.Column)}: ", "")
-                    : error.Message));
+                    : error.Message;
+                RecordDamage(new SourcePosition(file.Name, firstLine, 1).Error(problem));
+            }
+
             return;
         }
 
@@ -99,6 +106,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         {
             if (readRow is null) TryHeading(row, rows.Skip(index + 1), lines, firstLine);
             else if (isCut && row[0].At.Line == firstLine + lines.Count - 1 && IsShort(row)) IgnoreCut(row[0].At.Line);
+            // Concatenated downloads repeat the heading.
             else if (!row.Select(cell => cell.Text).SequenceEqual(heading.Select(cell => cell.Text))) ReadRow(row);
         }
     }
@@ -128,6 +136,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         (heading, previous) = (row, []);
         headingText = string.Concat(lines[(row[0].At.Line - firstLine)..(row[^1].At.Line - firstLine + 1)]
             .Select(line => line + "\n"));
+        // Close a quoted last cell that spans lines.
         if (headingText.AsSpan().Count('"') % 2 == 1) headingText += "\"\n";
     }
 
@@ -215,11 +224,14 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         };
     }
 
-    private static double? NumberIn(YamlScalar cell) => cell.Text is "" or "null" or "undefined" or "NaN" ? null
-        : double.TryParse(Numeral.Plain(cell.Text, DecimalSign.Point), CultureInfo.InvariantCulture, out double value)
-            ? value
-            : throw cell.At.Error($"{cell.Found} is not a number; in Grafana, turn off 'Formatted data' before the "
-                + "download, or save the result of Prometheus' query_range");
+    private static double? NumberIn(YamlScalar cell)
+    {
+        if (cell.Text is "" or "null" or "undefined" or "NaN") return null;
+        string? number = Numeral.Plain(cell.Text, DecimalSign.Point);
+        if (double.TryParse(number, CultureInfo.InvariantCulture, out double value)) return value;
+        throw cell.At.Error($"{cell.Found} is not a number; in Grafana, turn off 'Formatted data' before the "
+            + "download, or save the result of Prometheus' query_range");
+    }
 
     private Action<IReadOnlyList<YamlScalar>>? PingReader(
         IReadOnlyList<YamlScalar> names, IEnumerable<IReadOnlyList<YamlScalar>> below)

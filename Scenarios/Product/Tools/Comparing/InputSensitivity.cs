@@ -8,10 +8,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Comparing;
 
-/// <summary>
-/// The analytic part of the <c>sensitivity</c> command. Varies an upgrade study's inputs and, where possible, estimates
-/// divergence from the rollout schedule alone. Lists the other variants for simulation.
-/// </summary>
+/// <summary>The analytic part of the <c>sensitivity</c> command. It gives each input of an upgrade study a lower and a higher value. Where possible, it estimates the share of diverged nodes for each arm (a strategy under one set) from the rollout schedule alone, and notes where that reverses a verdict. It lists the other variants for simulation.</summary>
 internal sealed class InputSensitivity
 {
     private readonly Scenario scenario;
@@ -29,6 +26,7 @@ internal sealed class InputSensitivity
         {
             try
             {
+                // Plan the variant, also under each condition with a chance, only to see whether that throws.
                 Scenario[] varied = [.. scenario.Chances.VariantsUnder(name).Prepend(name).Select(ResolveVariant)];
                 Plan.Of(file with { Scenarios = varied });
                 if (baseShares is null || EstimateShares(varied[0]) is not { } variedShares)
@@ -48,16 +46,16 @@ internal sealed class InputSensitivity
 
         // Variants under 'assumed' are always simulated. Estimate their divergence too, so that the list of estimated
         // verdict reversals is complete.
-        foreach ((string name, _, _) in ModelVariants.List(source.Text.Assumed
-            .Select(assumption =>
-                assumption with { Instead = [.. assumption.Instead.Where(other => other.Study is not null)] })))
+        IEnumerable<Assumption> changingStudy = source.Text.Assumed.Select(assumption =>
+            assumption with { Instead = [.. assumption.Instead.Where(other => other.Study is not null)] });
+        foreach ((string name, _, _) in ModelVariants.List(changingStudy))
         {
-            if (baseShares is not null && ResolveVariant(name) is var varied
-                && EstimateShares(varied) is { } variedShares)
-            {
-                reversals.AddRange(FindReversals(name, baseShares, variedShares).Where(reversal => !varied.Cancelled
-                    .IntersectBy([reversal.Set, reversal.Reference], cancelled => cancelled.Set).Any()));
-            }
+            if (baseShares is null) continue;
+            Scenario varied = ResolveVariant(name);
+            if (EstimateShares(varied) is not { } variedShares) continue;
+            // Leave out the sets that override the assumption.
+            reversals.AddRange(FindReversals(name, baseShares, variedShares).Where(reversal => !varied.Cancelled
+                .Any(cancelled => cancelled.Set == reversal.Set || cancelled.Set == reversal.Reference)));
         }
 
         Simulated = simulated;
@@ -115,13 +113,18 @@ internal sealed class InputSensitivity
     private double[]? EstimateShares(Scenario study)
     {
         IReadOnlyList<ScheduleEstimate> baseEstimates = StudyEstimates.Of(scenario).All;
-        double?[] shares = [.. scenario.Sets.Select((set, arm) =>
-            baseEstimates.FirstOrDefault(scheduleEstimate => scheduleEstimate.Set == set.Name) is { } estimate
-                ? ScheduleEstimator.Estimate(study, arm, estimate.Schedules)?.Share
-                : WindowValues.RulesOutDivergence(FirstRun(study, arm).Spec) ? 0 : (double?)null)];
+        double?[] shares = [.. scenario.Sets.Select(EstimateShare)];
         return shares.Contains(null) ? null : [.. shares.OfType<double>()];
+
+        double? EstimateShare(ParameterSet set, int arm)
+        {
+            if (baseEstimates.FirstOrDefault(estimate => estimate.Set == set.Name) is { } baseEstimate)
+                return ScheduleEstimator.Estimate(study, arm, baseEstimate.Schedules)?.Share;
+            return WindowValues.RulesOutDivergence(FirstRun(study, arm).Spec) ? 0 : null;
+        }
     }
 
+    /// <summary>The arms whose verdict against the first one differs between the base case and a variant.</summary>
     private IEnumerable<EstimatedReversal> FindReversals(string variant, double[] baseShares, double[] variedShares) =>
         from arm in Enumerable.Range(1, baseShares.Length - 1)
         let reversal = new EstimatedReversal(variant, scenario.Sets[arm].Name, scenario.Sets[0].Name,
@@ -129,8 +132,11 @@ internal sealed class InputSensitivity
         where reversal.Verdict != reversal.Assumed
         select reversal;
 
-    private VerdictKind JudgeArm(double[] shares, int arm) =>
-        Math.Abs(shares[arm] - shares[0]) <= scenario.Criteria.Get(WindowMetrics.Diverged).Margin.InUnit(shares[0])
-            ? VerdictKind.Equivalent
-            : shares[arm] < shares[0] ? VerdictKind.Better : VerdictKind.Worse;
+    private VerdictKind JudgeArm(double[] shares, int arm)
+    {
+        double baseline = shares[0];
+        if (Math.Abs(shares[arm] - baseline) <= scenario.Criteria.Get(WindowMetrics.Diverged).Margin.InUnit(baseline))
+            return VerdictKind.Equivalent;
+        return shares[arm] < baseline ? VerdictKind.Better : VerdictKind.Worse;
+    }
 }

@@ -11,7 +11,7 @@ using static System.StringComparison;
 
 namespace FlowSim.Scenarios.Comparing;
 
-/// <summary>The model variants obtained by varying a scenario's assumptions.</summary>
+/// <summary>The model variants that <c>sensitivity</c> and <c>robustness</c> simulate. Each gives one of a scenario's assumptions an alternative (<c>Instead</c>), or combines several such changes. The static members are the steps that both commands share.</summary>
 internal sealed class ModelVariants
 {
     private readonly List<(string Name, string Assumption, string Instead)> alternatives = [];
@@ -112,16 +112,25 @@ internal sealed class ModelVariants
     /// <returns>The most severe exit code.</returns>
     public static int ForEach(RunOptions options, Action<Scenario> check, Func<ScenarioFile, Scenario, int> vary)
     {
-        var file = ScenarioFile.Load(options.File, new Selection(null, null, null) { Seeds = options.Selection.Seeds });
+        Selection everything = new(Scenario: null, Set: null, Seed: null) { Seeds = options.Selection.Seeds };
+        var file = ScenarioFile.Load(options.File, everything);
         Scenario[] scenarios = [.. options.Selection.Filter(Plan.Of(file)).Select(run => run.Scenario).Distinct()];
         if (Array.Find(scenarios, scenario => !scenario.ComparesSets) is { } cells)
             throw new ScenarioException($"scenario {cells.Name} is a {cells.CellKind}, which has no single answer; "
                 + (cells.Strata is null ? "choose another with --scenario" : "remove 'rare-cause' to vary its inputs"));
+        // Reject sets with different node counts, and sweeps that have a verdict for each level.
         Array.ForEach(scenarios, scenario => CommitteeFormat.ValidateFor("A test of the assumptions", scenario));
         Array.ForEach(scenarios, scenario => SweepRules.ValidateFor("a test of the assumptions", scenario));
         Array.ForEach(scenarios, check);
-        return scenarios.Aggregate(ExitCode.Ok, (code, scenario) =>
-            code > ExitCode.ExpectationMissed ? code : Math.Max(code, vary(file, scenario)));
+        int code = ExitCode.Ok;
+        foreach (Scenario scenario in scenarios)
+        {
+            // Higher exit codes are failures of the command itself.
+            if (code > ExitCode.ExpectationMissed) break;
+            code = Math.Max(code, vary(file, scenario));
+        }
+
+        return code;
     }
 
     public IEnumerable<string> Names => alternatives.Select(variant => variant.Name);
@@ -131,7 +140,7 @@ internal sealed class ModelVariants
     /// </summary>
     public IReadOnlyList<string> NotVaried { get; private set; }
 
-    /// <summary>Those of <see cref="NotVaried"/> that do not fit the network.</summary>
+    /// <summary>The built-in profile's variants that cannot be planned for this network. <see cref="NotVaried"/> includes them.</summary>
     internal IReadOnlyList<string> Unfit { get; }
 
     /// <summary>How an upgrade study's inputs are varied; null if they are not.</summary>

@@ -6,8 +6,8 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>Predicts whether the block rate surges after a recovery, and which minimum view duration limits
-/// it.</summary>
+/// <summary>Predicts whether the block rate surges after a recovery from epoch fallback mode, and which minimum view duration limits it.</summary>
+/// <remarks>After a recovery, the network may be behind the epoch contract's schedule, so cruise control shortens views to its minimum. Governance can move the schedule, and operators can raise the minimum for a while. Simulations supply the view time that each minimum yields.</remarks>
 internal sealed class BlockRateForecast
 {
     private readonly IReadOnlyDictionary<(string Set, bool IsOneOffline), double> viewSeconds;
@@ -27,11 +27,13 @@ internal sealed class BlockRateForecast
         Tried = [.. tried.Append(Default).Select(
             duration => new TriedView(duration, SecondsOf(duration),
                 request.CanLoseANode ? SecondsOf(duration, isOneOffline: true) : null))];
-        // Keep only minimum view durations with which the network does not fall behind schedule.
-        Steps = [.. tried.Where(KeepsUp).Reverse().SkipWhile(IsTooFast).Take(1)];
-        if (Steps.Count > 0) Steps = [.. tried.SkipWhile(duration => duration > Steps[0]), Default];
+        // The first step is the shortest minimum that prevents a surge, among those that keep the schedule.
+        SimDuration[] firstStep = [.. tried.Where(KeepsUp).Reverse().SkipWhile(IsTooFast).Take(1)];
+        Steps = firstStep is [var first] ? [.. tried.SkipWhile(duration => duration > first), Default] : [];
+        // What a view takes beyond the minimum duration.
         var delay = new SimDuration(long.Max(0, (long)(SecondsOf(Default) * 1e9) - Default.Nanoseconds));
         Deadlines = new Deadlines(request, config, SecondsOf(Default));
+        // If the recovery must wait for the next extension, the forecast begins at its earliest time.
         FallbackState state = request.IsMissed
             ? request.At with { Now = Deadlines.Earliest(request.At.View) } : request.At;
         WithCurrentSchedule = Predict([Default], isMoved: false);
@@ -142,22 +144,23 @@ internal static class ShortestViews
         // Join short epochs into one, so that the run stays within it and can start an hour behind schedule.
         ulong joined = ulong.Min(7200 / lengths.Seconds + 1, 100_000_000 / lengths.Views);
         ulong behind = ulong.Min(3600, joined * lengths.Seconds / 2);
+        object profile = ProfileName.IsPath(request.Profile)
+            ? Quoted(Path.GetRelativePath(folder, request.Profile).Replace('\\', '/'))
+            : request.Profile;
+        YamlMapping crash = Mapping(("crash", Mapping(("role", "consensus"), ("count", 1))), ("during", "0s.."));
+        IEnumerable<YamlMapping> sets = steps.Select(step =>
+            Mapping(("name", SetOf(step)), ("cruise-ctl-min-view-duration", GoDuration.FormatFlag(step))));
         YamlMapping scenario = Mapping(("name", "late"),
             ("question", "What is the block rate while the network is behind schedule?"),
-            ("profile", ProfileName.IsPath(request.Profile)
-                ? Quoted(Path.GetRelativePath(folder, request.Profile).Replace('\\', '/'))
-                : request.Profile),
+            ("profile", profile),
             ("nodes", request.Nodes),
             ("pipeline", request.SimulatedClusters is { } clusters ? Mapping(("clusters", clusters)) : null),
             ("epoch", Mapping(("views", joined * lengths.Views), ("target-duration", $"{joined * lengths.Seconds}s"),
                 ("behind-schedule", $"{behind}s"))),
             ("seeds", FormattableString.Invariant($"1..{request.Seeds}")),
             ("duration", Mapping(("time", "2m"))), ("decides", List("block-rate")),
-            ("conditions", !request.CanLoseANode ? null : List(Mapping(("name", Away), ("faults",
-                List(Mapping(("crash", Mapping(("role", "consensus"), ("count", 1))), ("during", "0s.."))))))),
-            ("sets", steps.Select(step =>
-                    Mapping(("name", SetOf(step)), ("cruise-ctl-min-view-duration", GoDuration.FormatFlag(step))))
-                .Prepend(Mapping(("name", Default)))));
+            ("conditions", request.CanLoseANode ? List(Mapping(("name", Away), ("faults", List(crash)))) : null),
+            ("sets", sets.Prepend(Mapping(("name", Default)))));
         return BlockText.OfCommand(command, "Copy it before you edit it; 'flowsim run' runs it.", [scenario],
             "epoch", "conditions", "conditions[]", "sets");
     }

@@ -3,9 +3,7 @@ using FlowSim.Scenarios.Runbooks;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>
-/// Deadlines for an EFM recovery: the earliest time at which each view can begin, if the nodes keep their flags.
-/// </summary>
+/// <summary>Deadlines for a recovery from epoch fallback mode: the earliest time at which each view can begin, if the nodes keep their flags. Times are in seconds on the network's clock.</summary>
 /// <remarks>Offline nodes and a longer minimum view duration only delay views, so they cannot invalidate a deadline.
 /// </remarks>
 internal sealed class Deadlines
@@ -25,18 +23,22 @@ internal sealed class Deadlines
     private const double Overshoot = 60;
 
     private readonly ViewSchedule schedule;
+
+    /// <summary>The view time that the user observed, if it differs from the target; otherwise null.</summary>
     private readonly double? observed;
 
     /// <param name="config">The nodes' controller flags.</param>
     /// <param name="simulated">The simulated view time while the network is behind schedule, in seconds.</param>
     public Deadlines(RecoveryRequest request, CruiseControlConfig config, double simulated)
     {
+        // Count from the state as it was observed, even if the recovery must wait for the next extension.
         FallbackState at = request.Observed ?? request.At;
         double target = at.Lengths.SecondsOf(1);
         double fastest = Math.Max(config.MinViewDuration.TotalSeconds, Shortened * simulated);
         schedule = new ViewSchedule(at.Now, at.View, at.FinalView, at.TargetEnd, target, Math.Min(target, fastest),
             config.MaxViewDuration.TotalSeconds);
         observed = at.ViewTime == at.Lengths.ViewTime ? null : at.ViewTime.TotalSeconds;
+        // The simulated views ran at the minimum duration, so their excess over it adds to the maximum as well.
         IsTargetReachable = simulated < target && target < config.MaxViewDuration.TotalSeconds + simulated
             - config.MinViewDuration.TotalSeconds;
     }

@@ -3,7 +3,7 @@ using FlowSim.Scenarios.Runbooks;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>The view rate over the next two weeks.</summary>
+/// <summary>The predicted view rate for two weeks, across a recovery from epoch fallback mode. Times are in seconds on the network's clock.</summary>
 /// <param name="Fastest">Views per second in the fastest minute.</param>
 /// <param name="Surge">The start of the surge's first minute and the end of its last; null without a surge.</param>
 /// <param name="IsOver">Whether the rate is on target after two weeks.</param>
@@ -37,7 +37,7 @@ internal sealed record Forecast(
         // A root snapshot has view 0, which no controller observes.
         ulong view = ulong.Max(state.View, 1);
         var cruise = new CruiseControl(config with { MinViewDuration = minViewDurations[0] }, new View(view - 1),
-            TimingOf(state, recovery, 0, isMoved), TimingOf(state, recovery, 1, isMoved));
+            TimingOf(state, recovery, epoch: 0, isMoved), TimingOf(state, recovery, epoch: 1, isMoved));
         int epoch = 1, minutesOnTarget = 0;
         double fastest = 0;
         bool isOver = false;
@@ -50,6 +50,7 @@ internal sealed record Forecast(
             for (var end = SimTime.FromSeconds(minute + Minute); now < end; view++)
             {
                 now += cruise.Observe(new View(view), default, now)!.Value.Target + delay;
+                // After a switchover, commit the following epoch at once.
                 if (cruise.NextEpoch is null) cruise.EpochCommitted(TimingOf(state, recovery, ++epoch, isMoved));
             }
 

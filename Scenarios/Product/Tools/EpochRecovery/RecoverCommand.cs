@@ -14,8 +14,8 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>The verb <c>recover</c>: writes a runbook for recovering from epoch fallback mode (EFM).</summary>
-/// <remarks>It generates an ordinary scenario file and simulates it as <c>run</c> does.</remarks>
+/// <summary>The <c>recover</c> command: writes a runbook for recovering from epoch fallback mode (EFM).</summary>
+/// <remarks>The deadlines depend on how fast the network runs while it is behind schedule. So the command generates a scenario that measures this for several minimum view durations, with and without an offline node, and simulates it as <c>run</c> does.</remarks>
 /// <param name="request">The recovery to plan.</param>
 /// <param name="options">Run options; their file names the generated scenario.</param>
 /// <param name="output">Receives progress and results.</param>
@@ -41,6 +41,7 @@ internal sealed class RecoverCommand(
         // Validates the results folder before anything is written there.
         ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         results.Reserve(file, [NodeScripts.Check, .. ResultsFolder.FilesOf(Page)]);
+        // The durations to try depend on the profile's flags, so first load a scenario without any.
         CruiseControlConfig config = WriteScenario([]).Scenarios[0].Sets[0].Parameters.CruiseControl;
         if (!config.Enabled)
             throw new ScenarioException($"--profile: {request.Profile} disables the block-time controller, which the "
@@ -54,6 +55,7 @@ internal sealed class RecoverCommand(
         Dictionary<(string Set, bool IsOneOffline), double> viewSeconds = [];
         foreach (ScenarioRuns runs in batch.Simulate(batch.Plan, cancel))
         {
+            // The scenario's only variant is the condition with an offline node.
             bool isOneOffline = runs.Scenario.Variant is not null;
             foreach (IGrouping<string, Measurement> set in runs.Measured.GroupBy(
                 run => run.Key.Set))
@@ -68,6 +70,7 @@ internal sealed class RecoverCommand(
         }
 
         int code = batch.Finish();
+        // Without a view time for every set and condition, there is no runbook.
         if (batch.Plan.Any(run => !viewSeconds.ContainsKey((run.Set.Name, run.Scenario.Variant is not null))))
             return code;
         Forecast = new BlockRateForecast(request, config, viewSeconds);

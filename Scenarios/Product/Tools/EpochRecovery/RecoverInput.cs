@@ -6,7 +6,7 @@ using ProfileFile = FlowSim.Scenarios.Format.Profile;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>The options of <c>flowsim recover</c>; null where one is not given. Times are UNIX seconds.</summary>
+/// <summary>The options of <c>flowsim recover</c>, which plans a recovery from epoch fallback mode; null where one is not given. Times are UNIX seconds.</summary>
 /// <remarks>An option overrides the snapshot, and the snapshot overrides the profile.</remarks>
 internal sealed record RecoverInput
 {
@@ -18,12 +18,16 @@ internal sealed record RecoverInput
     /// <summary>The name of a built-in profile, or the path of a profile file.</summary>
     public string? Profile { get; init; }
 
+    /// <summary>The network's current view.</summary>
     public ulong? View { get; init; }
 
+    /// <summary>The current epoch's last view, extensions included.</summary>
     public ulong? FinalView { get; init; }
 
+    /// <summary>The current epoch's counter.</summary>
     public ulong? Counter { get; init; }
 
+    /// <summary>How often the current epoch has been extended.</summary>
     public ulong? Extensions { get; init; }
 
     /// <summary>The time at which the current view was read.</summary>
@@ -71,6 +75,7 @@ internal sealed record RecoverInput
             throw new ScenarioException("--end: the recovery epoch would last more than a year; check the date");
         if (RecoveryEpoch.Ending(observed, end, afterStaking) is null)
             throw new ScenarioException(DescribeTooShort(observed, end, afterStaking));
+        // If there is no time to submit before the next extension, plan for the state after it.
         FallbackState submittable = observed.IsOpen ? observed : observed.Extended;
         YamlNode? nodes = (layer?.Profile ?? profile).Model.Find(ModelFormat.Nodes.Key);
         return new RecoveryRequest(submittable, RecoveryEpoch.EndingFrom(submittable, end, afterStaking), afterStaking,
@@ -85,6 +90,7 @@ internal sealed record RecoverInput
             Snapshot = snapshot,
             Nodes = layer?.Nodes,
             SimulatedClusters = layer?.Clusters,
+            // Fewer than four consensus nodes all have to vote.
             CanLoseANode = nodes is null
                 || !NodesFormat.Shape.Read(nodes).Counts.Any(count => count is { Role: Role.Consensus, Count: < 4 }),
             Sources = SourcesOf(snapshot, layer, lengths),
@@ -99,10 +105,10 @@ internal sealed record RecoverInput
         if (clock is null && (TargetEnd ?? End) is not null)
             throw new ScenarioException("--target-end and --end require --at, the time when the view was read");
         // Without a known time, only relative times are shown, so any origin will do.
-        FallbackState at = new(lengths, clock ?? 50 * Year, view, final, ViewTime ?? lengths.ViewTime, 0,
-            Extensions ?? (ulong?)snapshot?.Extensions.Count ?? 1);
-        string option = FormattableString.Invariant(
-            $"{(FinalView is null ? $"{Snapshot}: final view" : "--final-view:")} {final}");
+        FallbackState at = new(lengths, Now: clock ?? 50 * Year, view, final, ViewTime ?? lengths.ViewTime,
+            TargetEnd: 0, Extensions ?? (ulong?)snapshot?.Extensions.Count ?? 1);
+        string origin = FinalView is null ? $"{Snapshot}: final view" : "--final-view:";
+        string option = FormattableString.Invariant($"{origin} {final}");
         if (final < snapshot?.Timing.FinalView.Value)
             throw new ScenarioException(FormattableString.Invariant(
                 $"{option} is before the snapshot's final view, {snapshot.Timing.FinalView.Value}"));
@@ -118,6 +124,7 @@ internal sealed record RecoverInput
             throw new ScenarioException($"{option}, or the next extension, is more than a year ahead; check the views");
         if (at.Extensions > (ulong)(100 * Year / long.Max(1, lengths.ExtensionSeconds)))
             throw new ScenarioException("--extensions: so many extensions last more than 100 years; check the number");
+        // Without a known target end, assume that the network is on schedule.
         long end = TargetEnd ?? snapshot?.Epoch.Timing.Extended(new View(final)).TargetEnd
             ?? (at with { ViewTime = lengths.ViewTime }).When(final + 1);
         if (TargetEnd is not null && Math.Abs(end - at.Now) > 2 * Year)

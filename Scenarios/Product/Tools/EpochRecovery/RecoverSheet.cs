@@ -5,12 +5,14 @@ using FlowSim.Scenarios.Runbooks;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>The runbook for submitting an EFM recovery.</summary>
+/// <summary>Words the runbook for recovering from epoch fallback mode (EFM). Its parts are the transaction's arguments, the steps, what to do after a missed deadline or a rejection, the block rate afterwards, and the inputs.</summary>
+/// <remarks>In EFM, the network keeps extending its epoch. The recovery names its first view, so it must be sealed before the next extension. A step has a title, who acts, an instruction, a command or null, the expected result, and what to do otherwise.</remarks>
 internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast forecast)
 {
     private const string Overwrite = "unsafeAllowOverwrite";
     private const string IfMissed = "What if you miss the deadline?", IfRejected = "What if the recovery is rejected?";
 
+    /// <summary>The network's state in which the recovery is submitted.</summary>
     private readonly FallbackState at = request.At;
     private readonly RecoveryEpoch recovery = request.Recovery;
     private readonly RecoveryEpoch later = request.Later;
@@ -27,8 +29,7 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         [ArgumentsPart(), Steps(), MissedPart(), RejectedPart(), SurgePart(), InputsPart()],
         [
             $"Simulated with {Build.Name} and profile {request.Profile}, {Words.Count(request.Seeds, "seed")} per "
-                + $"minimum "
-                + "view duration. The length of a surge is calculated with the block-time controller alone.",
+                + "minimum view duration. The length of a surge is calculated with the block-time controller alone.",
         ])
     {
         Caution = NodeScripts.Caution,
@@ -47,18 +48,25 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
             ? $"It is too late for the current extension. Wait for view {Number(at.View)}, at the earliest "
                 + $"{When(at.View)}. "
             : "";
-        string lag = !request.KnowsTargetEnd
-            ? " This assumes that the network is on schedule. If it is behind, that view can come as early as "
-                + $"{TimeOf(deadlines.EarliestIfBehind(at.LastToSubmit))}; give --snapshot or --target-end to be sure."
-            : deadlines.SecondsBehind >= 60
-                ? $" The network is {SnapshotLayer.Lag(deadlines.SecondsBehind)} and catches up, so views are shorter "
-                    + "than their target."
-                : "";
-        return $"{missed}Submit the recovery before view {Number(at.LastToSubmit)}, {When(at.LastToSubmit)}.{lag}"
-            + (request.HasClock
-                ? $" Relative times count from {TimeOf(request.RequestedAt)} UTC, when the view was read." : "")
-            + (memberProblems.Count == 0 ? ""
-                : $" Warning: nodes would reject a recovery with the current members: {JoinSentence(memberProblems)}");
+        string clock = request.HasClock
+            ? $" Relative times count from {TimeOf(request.RequestedAt)} UTC, when the view was read."
+            : "";
+        string warning = memberProblems.Count > 0
+            ? $" Warning: nodes would reject a recovery with the current members: {JoinSentence(memberProblems)}"
+            : "";
+        return $"{missed}Submit the recovery before view {Number(at.LastToSubmit)}, {When(at.LastToSubmit)}."
+            + DescribeLag() + clock + warning;
+    }
+
+    private string DescribeLag()
+    {
+        if (!request.KnowsTargetEnd)
+            return " This assumes that the network is on schedule. If it is behind, that view can come as early as "
+                + $"{TimeOf(deadlines.EarliestIfBehind(at.LastToSubmit))}; give --snapshot or --target-end to be sure.";
+        return deadlines.SecondsBehind >= 60
+            ? $" The network is {SnapshotLayer.Lag(deadlines.SecondsBehind)} and catches up, so views are shorter "
+                + "than their target."
+            : "";
     }
 
     private IEnumerable<(string, string)> Summary()
@@ -88,14 +96,16 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         ],
     };
 
-    private string MembersChecked() => request.Snapshot is not { Members.Count: > 0 } snapshot
-        ? "Members and keys were not checked."
-        : memberProblems.Count > 0 ? "The members failed the check; see the warning above."
-        : "Unless members have unstaked, every required role has a member with weight"
+    private string MembersChecked()
+    {
+        if (request.Snapshot is not { Members.Count: > 0 } snapshot) return "Members and keys were not checked.";
+        if (memberProblems.Count > 0) return "The members failed the check; see the warning above.";
+        return "Unless members have unstaked, every required role has a member with weight"
             + (snapshot.BeaconHolders.Count > 0 ? ", and enough members hold a random beacon key." : ".");
+    }
 
     private string ArgumentsOf(RecoveryEpoch epoch) =>
-        $"recoveryEpochCounter {(request.Counter is null ? "unknown (give --counter)" : $"{RecoveryCounter}")}, "
+        $"recoveryEpochCounter {(request.Counter is null ? "unknown (give --counter)" : RecoveryCounter)}, "
         + FormattableString.Invariant($"startView {epoch.FirstView}, stakingEndView {epoch.StakingEndView}, ")
         + FormattableString.Invariant($"endView {epoch.FinalView}, targetDuration {epoch.Seconds}")
         + (request.KnowsTargetEnd ? FormattableString.Invariant($", targetEndTime {epoch.TargetEnd}.")
@@ -331,6 +341,7 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
     private string TimeLeft(long time)
     {
         long seconds = time - request.RequestedAt;
+        // From two days on, the precision is a tenth of a day.
         long step = seconds switch { < 60 => 1, < 600 => 10, < 2 * 86_400 => 60, _ => 8_640 };
         return $"in {Words.Time(seconds / step * step)}";
     }

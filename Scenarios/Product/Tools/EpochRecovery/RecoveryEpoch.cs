@@ -2,11 +2,11 @@ using FlowSim.Scenarios.Runbooks;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>The recovery epoch: the arguments of the recovery transaction (FlowEpoch.cdc, recoverNewEpoch).</summary>
+/// <summary>The epoch with which governance ends epoch fallback mode: the arguments of the recovery transaction (FlowEpoch.cdc, recoverNewEpoch).</summary>
 /// <param name="Views">Its length.</param>
 /// <param name="StakingViews">The length of its staking phase.</param>
 /// <param name="Seconds">Its target duration.</param>
-/// <param name="TargetEnd">Its target end.</param>
+/// <param name="TargetEnd">Its target end, in seconds on the network's clock.</param>
 internal sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong StakingViews, long Seconds, long TargetEnd)
 {
     public ulong StakingEndView => FirstView + StakingViews - 1;
@@ -16,9 +16,7 @@ internal sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong Staking
     /// <summary>The recovery epoch with a given end time; null if that leaves no staking phase.</summary>
     /// <remarks>Nodes aim at the current epoch's target end time, so the duration counts from there, not from
     /// now.</remarks>
-    /// <param name="state">The network's state.</param>
     /// <param name="end">The target end time.</param>
-    /// <param name="afterStaking">Views that follow the staking phase.</param>
     public static RecoveryEpoch? Ending(FallbackState state, long end, ulong afterStaking)
     {
         long seconds = end - state.TargetEnd;
@@ -30,7 +28,6 @@ internal sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong Staking
 
     /// <summary>Like <see cref="Ending"/>, but postpones the end by whole regular epochs until a staking phase fits.
     /// </summary>
-    /// <inheritdoc cref="Ending"/>
     public static RecoveryEpoch EndingFrom(FallbackState state, long end, ulong afterStaking)
     {
         while (true)
@@ -44,7 +41,8 @@ internal sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong Staking
     /// Seconds by which the epoch contract's schedule shortens the first epoch after the recovery epoch; negative if it
     /// lengthens that epoch.
     /// </summary>
-    public long AheadOfSchedule(FallbackState state) => TargetEnd + (long)state.Lengths.Seconds - state.Scheduled(2);
+    public long AheadOfSchedule(FallbackState state) =>
+        TargetEnd + (long)state.Lengths.Seconds - state.Scheduled(epochsLater: 2);
 }
 
 /// <summary>The state of a network in epoch fallback mode (EFM). Times are seconds on one clock.</summary>
