@@ -21,7 +21,7 @@ internal static class DivergenceJson
     private const string NextStarts = "nextStarts";
 
     /// <summary><c>performance</c> and <c>transactions</c> are flat arrays with this many numbers per time bin.</summary>
-    private const int NumbersPerBin = 5;
+    private static int NumbersPerBin => 5;
 
     /// <summary>
     /// The JSON array length for a <c>DivergenceCase</c> whose node neither used the wrong rules nor diverged.

@@ -8,9 +8,6 @@ internal static class UpgradeJson
 {
     private const string Changes = "changes";
 
-    /// <summary>The length of a start's row if it has no exposure or divergence columns.</summary>
-    private const int PlainRowLength = 11;
-
     public static JsonArray? ToJson(IReadOnlyList<ProcessStart> starts) =>
         starts.Count == 0 ? null : new JsonArray([.. starts.Select(Row)]);
 
@@ -50,7 +47,8 @@ internal static class UpgradeJson
             EndedBy = (StopCause?)OptionalInteger(row[9]),
             WorksSinceSeconds = Real(row[10]),
         };
-        if (row.Length == PlainRowLength) return start;
+        const int lengthWithoutExposure = 11;
+        if (row.Length == lengthWithoutExposure) return start;
         return start with
         {
             ExposedBlocks = (long)Real(row[11]),

@@ -8,21 +8,15 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Chooses the factor by which an upgrade study compresses operator time, and compresses its durations.
-/// </summary>
+/// <summary>Chooses the factor by which an upgrade study compresses operator time, and applies it.</summary>
 /// <remarks>Divergence depends on the order of operator events and the affected chunks between them. Dividing all operator times by k, with each chunk representing k chunks, preserves both. Protocol times do not shrink and so weigh k times more; k is limited to keep them short relative to every compressed interval. Downtimes shrink too, preserving the fraction of nodes offline at once, but not below a floor, the study's defaults. All arms use the smallest factor that any of them allows. A long time offline, or an old backup, also calls for compression. A short time offline does not prevent it. The constructor chooses k, <see cref="Compressed"/> applies it to a study, and the other members convert between real and simulated time or explain the choice.</remarks>
 internal sealed class StudyClock
 {
-    /// <summary>
-    /// After compression, each interval of the study (such as a wave) must be at least this many times as long as the
-    /// slowest of divergence detection, a restart and an image swap. Derived from
-    /// Library/Studies/time-compression.yaml.
-    /// </summary>
+    /// <summary>After compression, each interval, such as a wave, must last this many times the slowest of divergence
+    /// detection, a restart and an image swap. Derived from Library/Studies/time-compression.yaml.</summary>
     public const int Separation = 10;
 
-    /// <summary>
-    /// The shortest rollout that is compressed by default. Shorter rollouts are cheap to simulate uncompressed.
-    /// </summary>
+    /// <summary>The shortest rollout that is compressed by default. Shorter ones are cheap to simulate.</summary>
     public static readonly SimDuration ShortestReal = SimDuration.FromSeconds(3_600);
 
     /// <summary>A minimum median that keeps every delay at its length.</summary>
@@ -40,10 +34,8 @@ internal sealed class StudyClock
     /// <summary>The edits that the study needs before a time offline or a lateness can be compressed.</summary>
     private readonly IEnumerable<string> editsToCompress;
 
-    /// <summary>The length of the study's longest rollout.</summary>
     private readonly SimDuration rollout;
 
-    /// <summary>Chooses the compression factor.</summary>
     /// <param name="variants">The study in each set, in real time.</param>
     /// <exception cref="ScenarioException">The requested compression factor is not feasible.</exception>
     public StudyClock(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
@@ -83,8 +75,7 @@ internal sealed class StudyClock
     /// <summary>Real seconds per simulated second.</summary>
     public int Factor { get; }
 
-    /// <summary>Whether the longest rollout lasts at least an hour in real time. If so, DKG phases approach their real
-    /// length.</summary>
+    /// <summary>Whether the longest rollout lasts an hour or more. DKG phases then near their real length.</summary>
     public bool HasRealDurations { get; }
 
     /// <summary>Whether the rollout, a time offline or a backup's age calls for compression.</summary>
@@ -114,8 +105,7 @@ internal sealed class StudyClock
         _ => Invariant($"Time compression: factor {Factor}, set by hand; the rule allows {limit.Factor}."),
     };
 
-    /// <summary>States the real equivalents of the simulated downtime and swap delay, which shrink less than other
-    /// times.</summary>
+    /// <summary>States the real times that the simulated downtime and swap delay stand for.</summary>
     public string Downtimes(StudyVariant variant)
     {
         if (variants.Any(studyVariant => studyVariant.Study.Runbook is not null))
@@ -151,18 +141,13 @@ internal sealed class StudyClock
         }
     }
 
-    /// <summary>
-    /// How long, in real time, the observation window stays open after activation, to include nodes that restore a
-    /// pre-activation backup.
-    /// </summary>
+    /// <summary>The real time that the window stays open after activation, for restores of older backups.</summary>
     public SimDuration RestoreTail { get; }
 
     /// <summary>The simulated length of a real duration, in whole milliseconds.</summary>
     public SimDuration Simulated(SimDuration real) => Factor == 1 ? real : Milliseconds(real.Times(1, Factor));
 
-    /// <summary>
-    /// The simulated length of a real duration, exact to the nanosecond so that reports can convert it back.
-    /// </summary>
+    /// <summary>The simulated length of a real duration, to the nanosecond, so reports can convert it back.</summary>
     public SimDuration Exact(SimDuration real) => real.Times(1, Factor);
 
     /// <summary>The clock that converts a compressed variant's stalls to real time.</summary>
@@ -196,20 +181,13 @@ internal sealed class StudyClock
         }
     }
 
-    /// <summary>The real length of a simulated duration.</summary>
     public SimDuration Real(SimDuration simulated) => simulated.Times(Factor);
 
-    /// <summary>
-    /// The real length of a DKG phase: the profile's, capped at 1/24 of the rollout; zero if the rollout lasts under an
-    /// hour.
-    /// </summary>
+    /// <summary>A DKG phase's real length: the profile's, at most 1/24 of a long rollout; otherwise zero.</summary>
     public SimDuration DkgPhase(SimDuration ofProfile) =>
         HasRealDurations ? SimDuration.Min(ofProfile, rollout.Times(1, 24)) : SimDuration.Zero;
 
-    /// <summary>
-    /// Converts the study's durations to simulated time. Shares of affected chunks are scaled later, by the
-    /// <c>compressed</c> key.
-    /// </summary>
+    /// <summary>Converts a study's durations to simulated time. <c>compressed</c> scales its shares later.</summary>
     /// <exception cref="ScenarioException">A compressed interval would be too short.</exception>
     public WrittenStudy Compressed(StudyVariant variant)
     {
@@ -267,8 +245,7 @@ internal sealed class StudyClock
     public static SimDuration Median(Quantiles time) => Milliseconds(
         new SimDuration(time.Value(ulong.MaxValue / 2) + SimDuration.NanosecondsPerMillisecond / 2));
 
-    /// <summary>Scales a delay so that its distribution's median falls to <paramref name="min"/>; never lengthens the
-    /// delay.</summary>
+    /// <summary>Scales a delay so that its median falls to <paramref name="min"/>, but never lengthens it.</summary>
     public static SimDuration AtLeast(SimDuration time, Quantiles quantiles, SimDuration min) =>
         Median(quantiles) > min ? time.Times(min.Nanoseconds, Median(quantiles).Nanoseconds) : time;
 
@@ -318,7 +295,7 @@ internal sealed class StudyClock
         return (keepsRollout || !HasRealDurations ? chosen : usual, keepsRollout);
     }
 
-    /// <summary>The limit if old backups fit only with more compression, and whether the rollout is kept; otherwise null.</summary>
+    /// <summary>The limit if old backups need more compression, and whether the rollout is kept; else null.</summary>
     private (CompressionLimit, bool)? ChooseForOldBackups(CompressionLimit[] limits)
     {
         bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
