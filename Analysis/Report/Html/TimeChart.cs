@@ -10,8 +10,7 @@ internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeC
     /// <summary>More lines leave no room for their labels.</summary>
     private const int MaxSets = 8;
 
-    /// <summary>The charts of one condition. The first has the baseline and the best of the other sets.</summary>
-    /// <param name="first">The sets that it must have.</param>
+    /// <summary>Draws one condition's sets in charts of at most <see cref="MaxSets"/> lines each. The first chart has the baseline, the required sets and the best of the others.</summary>
     public static IEnumerable<TimeChart> InGroups<T>(ScenarioResult result, string condition, IEnumerable<T> sets,
         Func<T, string> nameOf, Func<T[], TimeChart> draw, params string?[] first)
     {
@@ -20,9 +19,11 @@ internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeC
         T[] all = [.. sets];
         T[][] groups = [.. all.OrderBy(set => byPriority.IndexOf(nameOf(set))).Chunk(MaxSets)];
         string name = result.Conditions.Count > 1 ? MetricFormatter.Heading(condition) : "";
-        return groups.Select((group, i) => draw([.. all.Intersect(group)]) with
+        return groups.Select((group, i) =>
         {
-            Name = groups is [_] ? name : $"{name}, {Part(i, group.Length)}".TrimStart(',', ' '),
+            TimeChart chart = draw([.. all.Intersect(group)]);
+            if (groups.Length == 1) return chart with { Name = name };
+            return chart with { Name = $"{name}, {Part(i, group.Length)}".TrimStart(',', ' ') };
         });
 
         string Part(int index, int count) =>
@@ -33,7 +34,7 @@ internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeC
 /// <summary>Directly labelled lines over simulated time, as both the HTML report and the figures draw them.</summary>
 /// <param name="Name">Its condition, or its title beside another chart; may be empty.</param>
 /// <param name="Axis">The label of the vertical axis, with the unit.</param>
-/// <param name="From">The first second.</param>
+/// <param name="From">The start of the time axis, in seconds.</param>
 internal sealed record TimeChart(string Name, string Axis, double From, double Until, IReadOnlyList<TimeLine> Lines)
 {
     public string TimeAxis { get; init; } = TimeAxisFor(isCompressed: false);
@@ -81,15 +82,14 @@ internal sealed record Pen(string Look, int? Colour = null)
 }
 
 /// <summary>One line of a <see cref="TimeChart"/>.</summary>
-/// <param name="Name">What a reading of its value is called; empty for a line that has none.</param>
-/// <param name="Points">Seconds and values.</param>
+/// <param name="Name">The name shown beside a value that is read off the line; empty for none.</param>
+/// <param name="Points">Pairs of <c>[seconds, value]</c>, in order of time.</param>
 internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Points)
 {
-    /// <summary>Its first name, which a part keeps if it is renamed.</summary>
+    /// <summary>The name that the line was created with. A copy keeps it, even if it gets another name.</summary>
     internal string Subject { get; } = Name;
 
-    /// <summary>The rows of its label, which goes where the line stands clearest. Empty if a callout names it.
-    /// </summary>
+    /// <summary>The rows of text in the line's label, which is placed where there is most room. Empty if a callout names the line.</summary>
     public IReadOnlyList<string> Label { get; init; } = [];
 
     /// <summary>The value at a time, interpolated; beyond the line, that of its nearest end.</summary>
@@ -101,8 +101,7 @@ internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Po
         return double.Lerp(before[1], after[1], (seconds - before[0]) / (after[0] - before[0]));
     }
 
-    /// <summary>Draws one value per interval of <c>seconds</c>, and splits the line at nulls. The longest part has the
-    /// label.</summary>
+    /// <summary>Returns copies of this line through a time series with one value per interval. A null leaves a gap between two copies. Only the longest copy keeps the label.</summary>
     public IEnumerable<TimeLine> Through(IEnumerable<double?> values, int seconds)
     {
         List<List<double[]>> parts = [[]];
@@ -112,12 +111,12 @@ internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Po
             else parts.Add([]);
         }
 
-        return parts.Where(part => part is not []).OrderByDescending(part => part.Count).Select((part, i) => this with
-        {
-            // A lone point would be invisible.
-            Points = part is [[var at, var value]] ? [[at - seconds / 2.0, value], [at + seconds / 2.0, value]] : part,
-            Label = i == 0 ? Label : [],
-        });
+        return parts.Where(part => part is not []).OrderByDescending(part => part.Count)
+            .Select((part, i) => this with { Points = Widen(part), Label = i == 0 ? Label : [] });
+
+        // A lone point would be invisible, so it becomes a line across its interval.
+        List<double[]> Widen(List<double[]> part) =>
+            part is [[var time, var value]] ? [[time - seconds / 2.0, value], [time + seconds / 2.0, value]] : part;
     }
 
     /// <summary>The part between two times; null if the line does not reach into them.</summary>

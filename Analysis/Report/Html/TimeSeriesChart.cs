@@ -20,7 +20,7 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
     /// </summary>
     private const int MaxColumns = 6_000;
 
-    /// <summary>Drawn by its mean, which the target refers to. The median is longer in a punctual network.</summary>
+    /// <summary>Reads a view's duration. Its line is the mean, which the target view time refers to. The median is longer in a punctual network.</summary>
     internal static readonly Func<ViewRow, double> ViewTime = row => row.ViewTimeSeconds;
 
     private static readonly (ViewQuantity Name, Func<ViewRow, double> Value)[] All =
@@ -49,20 +49,22 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
         int coarsest = Math.Clamp(max / ViewsInColumn, 20, 160);
         int finest = Math.Max(coarsest, Math.Min(max / MinInColumn, MaxColumns / sets.Length));
         int levels = (int)Math.Log2((double)finest / coarsest) + 1;
-        return new TimeSeriesChart([.. All.Select(entry => entry.Name)], seconds,
-        [
-            .. sets.Select((set, i) => new Lane(
-                set.Name, LostShare(views[i]), [.. values.Select(value => SpreadOf(views[i], value))],
-            [
-                .. Enumerable.Range(0, levels)
-                    .Select(level => Columns.Of(typical[i], values, seconds, coarsest << level)),
-            ])
+        return new TimeSeriesChart([.. All.Select(entry => entry.Name)], seconds, [.. sets.Select(MakeLane)]);
+
+        Lane MakeLane(SetSample set, int i)
+        {
+            double[][] spreads = [.. values.Select(value => SpreadOf(views[i], value))];
+
+            // Each zoom level has twice the columns of the one before.
+            Columns[] zoomLevels = [.. Enumerable.Range(0, levels)
+                .Select(level => Columns.Of(typical[i], values, seconds, coarsest << level))];
+            return new Lane(set.Name, LostShare(views[i]), spreads, zoomLevels)
             {
                 Halt = LaneHalt.Of(set),
                 Target = set.Runs[0].Views.Settings is [var first, ..] ? first.TargetSeconds : null,
                 Later = EndNote(ends[i]),
-            }),
-        ]);
+            };
+        }
     }
 
     /// <summary>When each run's last view ended, ascending.</summary>
@@ -74,9 +76,14 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
     /// </summary>
     private static double MedianEnd(double[] ends) => ends[ends.Length / 2];
 
-    private static string EndNote(double[] ends) => ends.Count(end => end > 1.02 * MedianEnd(ends)) is > 0 and var late
-        ? FormattableString.Invariant($"band ends with most runs; {late} of {ends.Length} ran on, up to {ends[^1]:0} s")
-        : "";
+    /// <summary>Counts the runs that lasted over 2% longer than the band; empty if none did.</summary>
+    private static string EndNote(double[] ends)
+    {
+        int late = ends.Count(end => end > 1.02 * MedianEnd(ends));
+        if (late == 0) return "";
+        return FormattableString.Invariant(
+            $"band ends with most runs; {late} of {ends.Length} ran on, up to {ends[^1]:0} s");
+    }
 
     private static double LostShare(SeenView[] views) =>
         views.Length == 0 ? 0 : (double)views.Count(view => view.IsLost) / views.Length;
@@ -163,10 +170,10 @@ internal readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, s
     {
         if (isLost)
         {
-            return double.IsNaN(row.PublishedSeconds) ? $"Failed: the leader {row.Leader} published no block."
-                : next is { } after && double.IsNaN(after.PublishedSeconds)
-                    ? $"Failed: the votes went to the next leader, {after.Leader}, which published no block."
-                : $"Failed: {Published(row)}, but the block was orphaned.";
+            if (double.IsNaN(row.PublishedSeconds)) return $"Failed: the leader {row.Leader} published no block.";
+            if (next is { } after && double.IsNaN(after.PublishedSeconds))
+                return $"Failed: the votes went to the next leader, {after.Leader}, which published no block.";
+            return $"Failed: {Published(row)}, but the block was orphaned.";
         }
 
         return row.ViewTimeSeconds > LateFactor * row.TargetSeconds

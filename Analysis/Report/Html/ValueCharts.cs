@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The charts that have an estimate for each set and condition, with the sets' ranks.</summary>
+/// <summary>Builds the two charts that show each set's estimates and rank: the intervals of each metric, and the trade-offs between two metrics. A facet is one panel, for one metric under one condition. Ranks appear only under the first condition.</summary>
 /// <param name="comparison">The runs and limits; null if only the result is known.</param>
 internal sealed class ValueCharts(ScenarioResult result, StudyComparison? comparison)
 {
@@ -25,11 +25,11 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
         Facet FacetOf(MetricMarks metric, string condition)
         {
             bool isRanked = condition == result.Conditions[0];
-            Facet facet = metric.FacetOf(condition, RowsOf(metric, condition, isRanked).Select(row => row with
+            IEnumerable<ChartRow> rows = RowsOf(metric, condition, isRanked).Select(row => row with
             {
                 Marks = [.. row.Marks.Select(mark => mark with { Runs = metric.RunsOf(mark.Set!, condition) })],
-            })) with
-            { TitleAlone = $"{subject}: {metric.Summary}" };
+            });
+            Facet facet = metric.FacetOf(condition, rows) with { TitleAlone = $"{subject}: {metric.Summary}" };
             return rates is null ? facet
                 : facet with { Rows = [.. facet.Rows.Select(row => rates.WithCases(row, facet.Metric!, condition))] };
         }
@@ -41,8 +41,10 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
         MetricMarks[] all = [.. MarksOf(result.Decides).Where(metric => metric.IsMeasured)];
         if (result.Sets.Count < 2 || all.Length < 2) return [];
         string[] drawn = [.. result.Conditions.Where(condition => all.Skip(1).Any(other => HasBoth(other, condition)))];
-        return [.. all.Skip(1).Select(other => new TradeOff("Trade-off", $"Trade-off: {MetricMarks.SummaryOf(all)}",
-            AllSeries, [.. drawn.Where(condition => HasBoth(other, condition)).Select(text => ViewOf(other, text))]))];
+        return [.. all.Skip(1).Select(ChartAgainst)];
+
+        TradeOff ChartAgainst(MetricMarks other) => new("Trade-off", $"Trade-off: {MetricMarks.SummaryOf(all)}",
+            AllSeries, [.. drawn.Where(condition => HasBoth(other, condition)).Select(name => ViewOf(other, name))]);
 
         bool HasBoth(MetricMarks other, string condition) => Covers(all[0], condition) && Covers(other, condition);
 
@@ -53,25 +55,31 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
         }
     }
 
+    /// <summary>Whether a metric has a value under a condition. A weighted sum over conditions covers them all.</summary>
     private static bool Covers(MetricMarks metric, string condition) =>
         metric.IsWeighted || metric.Conditions.Contains(condition);
 
     private MetricMarks[] MarksOf(IEnumerable<string> metrics) => [.. metrics
         .Select(metric => new MetricMarks(result, comparison, metric)).DistinctBy(marks => marks.Axis)];
 
+    /// <summary>A plot of the first metric against each of the others.</summary>
     private TradeView[] ViewsOf(MetricMarks[] metrics, string condition, bool isRanked)
     {
         Facet[] axes = [.. metrics.Select(metric => AxisOf(metric, condition, isRanked))];
+
+        // The title and labels must be those of the condition, which a weighted sum does not have.
         Facet facet = axes[metrics[0].IsWeighted ? 1 : 0];
         ChartRow[] points = [.. facet.Rows.Select((row, set) => row with { Text = Caveats(set), Marks = [] })];
         return [.. axes.Skip(1).Select(up => new TradeView(facet.Title, axes[0], up, points))];
 
+        // A set's values that have no mark, or whose text has a term of the legend.
         string Caveats(int set) => string.Join(", ",
             from entry in metrics.Zip(axes, (metric, axis) => (metric.Label, Row: axis.Rows[set]))
             where entry.Row is { Marks: [], Text: not "" } || KeyLegend.Describe(entry.Row.Text).Any()
             select $"{entry.Label} {entry.Row.Text}");
     }
 
+    /// <summary>One axis of a trade-off. It is logarithmic if the values are positive and far apart.</summary>
     private Facet AxisOf(MetricMarks metric, string condition, bool isRanked)
     {
         if (metric.IsWeighted) condition = result.Conditions[0];
@@ -97,8 +105,7 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
 internal sealed record TradeOff(string Name, string Title, IReadOnlyList<Series> Series, IReadOnlyList<TradeView> Views)
     : Chart;
 
-/// <summary>A trade-off under one condition. Its three lists have a row for each set.</summary>
+/// <summary>A trade-off under one condition. The two axes and the points each have a row per set.</summary>
 /// <param name="Title">Empty without conditions.</param>
-/// <param name="Points">The labels, ranks and problems. A text gives the values where a point alone would mislead.
-/// </param>
+/// <param name="Points">The labels, ranks and problems. A text gives the values where a point alone would mislead.</param>
 internal sealed record TradeView(string Title, Facet Across, Facet Up, IReadOnlyList<ChartRow> Points);

@@ -6,6 +6,10 @@ namespace FlowSim.Analysis.Report.Html;
 /// <summary>The charts of <c>sensitivity</c> and <c>robustness</c>.</summary>
 internal static class VariantOverview
 {
+    /// <summary>The positions of the two series in the sensitivity chart.</summary>
+    private const int AssumedSeries = 0, VariantSeries = 1;
+
+    /// <summary>Charts the leading estimate under each model variant, those that reverse the verdict first.</summary>
     public static Overview Build(ScenarioResult result, SensitivityResult sensitivity)
     {
         if (SensitivityTopic.InOrder(sensitivity.Without(result.Unchanged)) is not [var answer, ..])
@@ -15,34 +19,43 @@ internal static class VariantOverview
         string what = isDifference ? $"{answer.Set} minus {answer.Reference}" : answer.Set;
         VariantEffect[] variants =
             [.. answer.Variants.OrderByDescending(effect => (effect.Reverses, effect.MayReverse))];
-        return Overview.From(new Intervals("Variants",
-            $"{what} under each model variant: {format.Summary}",
-            [Series.OfBaseCase("assumed model"), Series.OfOther(result, "model variant", 0)],
-            [
-                new Facet("", (isDifference ? "difference in " : "") + format.Axis,
-                    [Row(answer.Assumed, 0) with { Label = "assumed model" },
-                        .. variants.Select(effect => Row(effect, 1))])
-                {
-                    IsDifference = isDifference,
-                    Band = !isDifference ? null
-                        : new Zone("equivalence margin", -answer.Margin * format.Scale, answer.Margin * format.Scale),
-                },
-            ]));
-
-        ChartRow Row(VariantEffect effect, int series) => new(effect.Name,
-            format.Cell(effect.Estimate, isDifference).Text,
-            effect.Estimate is not { } estimate || (isDifference && estimate.Censoring is CensoringKind.InPart) ? [] :
-            [
-                Mark.Of(series, estimate, format.Scale,
-                    $"{what}, {effect.Name}: {SetOverview.WithInterval(format, estimate, isDifference)}."),
-            ])
+        string title = $"{what} under each model variant: {format.Summary}";
+        Series[] series = [Series.OfBaseCase("assumed model"), Series.OfOther(result, "model variant", 0)];
+        ChartRow[] rows =
+        [
+            Row(answer.Assumed, AssumedSeries) with { Label = "assumed model" },
+            .. variants.Select(effect => Row(effect, VariantSeries)),
+        ];
+        double margin = answer.Margin * format.Scale;
+        Facet facet = new("", (isDifference ? "difference in " : "") + format.Axis, rows)
         {
-            Badge = effect.Reverses ? "reverses the verdict" : effect.MayReverse ? "may reverse it"
-                : isDifference ? SensitivityText.Verdict(effect) : "",
-            Tone = effect.Reverses ? Tone.Bad : Tone.Plain,
+            IsDifference = isDifference,
+            Band = isDifference ? new Zone("equivalence margin", -margin, margin) : null,
         };
+        return Overview.From(new Intervals("Variants", title, series, [facet]));
+
+        ChartRow Row(VariantEffect effect, int seriesIndex) =>
+            new(effect.Name, format.Cell(effect.Estimate, isDifference).Text, MarksOf(effect, seriesIndex))
+            { Badge = BadgeOf(effect), Tone = effect.Reverses ? Tone.Bad : Tone.Plain };
+
+        Mark[] MarksOf(VariantEffect effect, int seriesIndex)
+        {
+            // After a halt, a difference may be anything.
+            if (effect.Estimate is not { } estimate || (isDifference && estimate.Censoring is CensoringKind.InPart))
+                return [];
+            string text = $"{what}, {effect.Name}: {SetOverview.WithInterval(format, estimate, isDifference)}.";
+            return [Mark.Of(seriesIndex, estimate, format.Scale, text)];
+        }
+
+        string BadgeOf(VariantEffect effect)
+        {
+            if (effect.Reverses) return "reverses the verdict";
+            if (effect.MayReverse) return "may reverse it";
+            return isDifference ? SensitivityText.Verdict(effect) : "";
+        }
     }
 
+    /// <summary>Charts every set under each condition and model variant, first those in which a tested set loses.</summary>
     public static Overview Build(ScenarioResult result, RobustnessResult robustness)
     {
         if (robustness.WorstCases is not [var first, ..]) return new Overview([], []);

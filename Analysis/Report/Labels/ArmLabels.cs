@@ -30,19 +30,19 @@ internal sealed class ArmLabels
     public ArmLabels(ScenarioResult result, string name) =>
         (this.result, labels) = (result, new() { [result.Sets.Single()] = name });
 
-    /// <summary>
-    /// The labelled result with <see cref="NotInFlowGo"/> after each set that needs a change to flow-go. Null if there
-    /// is no such set, or the report's conclusion compares no sets.
-    /// </summary>
-    public ScenarioResult? Marked() =>
-        result is { Sets.Count: > 1, Estimates.Count: > 0, Tune: null, VariesNodeCounts: false }
-            && !result.Sets.All(result.IsInFlowGo)
+    /// <summary>The labelled result with <see cref="NotInFlowGo"/> after each set that needs a change to flow-go. Null if there is no such set, or the report's conclusion compares no sets.</summary>
+    public ScenarioResult? Marked()
+    {
+        bool comparesSets = result is { Sets.Count: > 1, Estimates.Count: > 0, Tune: null, VariesNodeCounts: false };
+        return comparesSets && !result.Sets.All(result.IsInFlowGo)
             ? new ArmLabels(result, marks: true).Labelled()
             : null;
+    }
 
     /// <summary>The set that a label stands for.</summary>
     public string? SetOf(string? label) => labels.FirstOrDefault(pair => pair.Value == label).Key ?? label;
 
+    /// <summary>A copy of the result in which every field that names a set has its label instead.</summary>
     public ScenarioResult Labelled() => labels.Count == 0 ? result : result with
     {
         Sets = Relabel(result.Sets),
@@ -139,10 +139,14 @@ internal sealed class ArmLabels
 
     private Contrast[] Relabel(IEnumerable<Contrast> contrasts) => [.. contrasts.Select(Relabel)];
 
-    private MetricEstimate[] Relabel(IEnumerable<MetricEstimate> estimates) => [.. estimates.Select(estimate =>
-        estimate with
-            { Set = Relabel(estimate.Set), VersusBaseline = estimate.VersusBaseline is { } versus
-                ? Relabel(versus) : null })];
+    private MetricEstimate[] Relabel(IEnumerable<MetricEstimate> estimates) =>
+    [
+        .. estimates.Select(estimate => estimate with
+        {
+            Set = Relabel(estimate.Set),
+            VersusBaseline = estimate.VersusBaseline is { } versus ? Relabel(versus) : null,
+        }),
+    ];
 
     private Decision? Relabel(Decision? decision) => decision is null ? null : decision with
     {

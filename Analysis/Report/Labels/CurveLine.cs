@@ -3,9 +3,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The sets of a sweep that differ only in the level of its axis.</summary>
-/// <param name="Name">What they have in common; empty if there is only one line.</param>
-/// <param name="Points">From the mildest level to the harshest; words stay as written.</param>
+/// <summary>One line in the plot of a sweep: the sets that differ only in the level of the factor on its axis.</summary>
+/// <param name="Name">What these sets have in common; empty if there is only one line.</param>
+/// <param name="Points">From the level that is easiest on the network to the hardest. Levels that are words keep their order.</param>
 internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorLevel Level)> Points)
 {
     /// <summary>The points by their numbers. A word such as <c>none</c> stays at the mild end.</summary>
@@ -17,7 +17,8 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     public static CurveLine[] SelectReported(ScenarioResult result)
     {
         if (!LatencySubject.DescribesSets(result)) return [];
-        if (result is not { Curve: null, VariesNodeCounts: false }) return All(result);
+        bool sweepsEnvironmentOrSize = result.Curve is not null || result.VariesNodeCounts;
+        if (sweepsEnvironmentOrSize) return All(result);
         if (NumericFactor(result) is not { } axis) return [];
         return result.IsArmStudy ? All(result) : Along(result, axis);
     }
@@ -25,9 +26,10 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     /// <summary>The only factor that varies, if at least two of its levels are numbers; otherwise null.</summary>
     public static string? NumericFactor(ScenarioResult result)
     {
-        FactorLevel[][] factors = [.. result.Sets.SelectMany(result.LevelsOf)
-            .Where(level => level.Kind is not FactorKind.Series).DistinctBy(level => (level.Factor, level.Text))
-            .GroupBy(level => level.Factor, (_, same) => same.ToArray()).Where(levels => levels.Length > 1)];
+        IEnumerable<FactorLevel> sweptLevels = result.Sets.SelectMany(result.LevelsOf)
+            .Where(level => level.Kind is not FactorKind.Series).DistinctBy(level => (level.Factor, level.Text));
+        FactorLevel[][] factors = [.. sweptLevels.GroupBy(level => level.Factor, (_, same) => same.ToArray())
+            .Where(levels => levels.Length > 1)];
         return factors is [var only] && only.Count(level => level.IsNumber) > 1 ? only[0].Factor : null;
     }
 
@@ -53,7 +55,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     public static string NameOf(ScenarioResult result, string set, Func<FactorLevel, bool> isNamed) =>
         MarkIfNotInFlowGo(result, set, NameWithoutMark(result, set, isNamed));
 
-    /// <summary>The same without saying whether flow-go has the set.</summary>
+    /// <summary>Like <see cref="NameOf"/>, but never followed by "(not in flow-go)".</summary>
     public static string NameWithoutMark(ScenarioResult result, string set, Func<FactorLevel, bool> isNamed)
     {
         if (!result.LevelsOf(set).Any()) return set;
@@ -78,6 +80,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
         ];
     }
 
+    /// <summary>A line over the node counts for each group of sets whose other settings are equal.</summary>
     private static CurveLine[] OfSizes(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
     {
         CommitteeResult[][] lines =
@@ -100,7 +103,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     private static FactorLevel SizeOf(CommitteeResult set) =>
         new(Strings.NodesOf(set.Varied), Invariant($"{set.Size}"), set.Size) { Kind = FactorKind.Size };
 
-    /// <summary>A word such as <c>none</c> or <c>unlimited</c> comes before the numbers.</summary>
+    /// <summary>A sort key that grows as a level gets harder on the network. Null for a word such as <c>none</c> or <c>unlimited</c>, which so comes first.</summary>
     private static double? Harshness(FactorLevel level)
     {
         if (level.ForDisplay.Value is not { } value) return null;

@@ -2,22 +2,23 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Names the levels of a sweep at which something happened, as in <c>at 10% and above</c>.</summary>
+/// <summary>Names the levels of a sweep at which something happened, as in <c>at 10% and above</c>. A line is a series of sets that differ only in the swept factor.</summary>
 internal sealed class LevelNames(ScenarioResult result)
 {
     private readonly CurveLine[] lines = CurveLine.SelectReported(result);
 
-    /// <summary>A parameter's key, or what the axis of another sweep is called.</summary>
+    /// <summary>The name of the swept factor: the parameter's key, or else the label of the axis.</summary>
     public string Key => result.Sweep?.Key ?? SweepLabels.Axis(lines[0].Points[0].Level);
 
     /// <summary>A set's level, if that alone tells it from the others; otherwise null.</summary>
-    public FactorLevel? LevelOf(string set) => lines is [var only]
-        && (result.Curve is not null || CurveLine.NumericFactor(result) is not null)
-        ? only.Points.FirstOrDefault(point => point.Set == set).Level
-        : null;
+    public FactorLevel? LevelOf(string set)
+    {
+        if (lines is not [var only]) return null;
+        bool hasAxis = result.Curve is not null || CurveLine.NumericFactor(result) is not null;
+        return hasAxis ? only.Points.FirstOrDefault(point => point.Set == set).Level : null;
+    }
 
-    /// <summary>A set of a sweep of the environment by its levels, such as <c>offline nodes 3 + outage length 30s</c>.
-    /// Null for other sets, whose names users choose among.</summary>
+    /// <summary>Names a set of a sweep of the environment by its levels, such as <c>offline nodes 3 + outage length 30s</c>. Null in other studies, and if a verdict chooses among the sets by name.</summary>
     public string? NameCell(string set) => result is { Curve: not null, AsksVerdict: false }
         ? CurveLine.NameWithoutMark(result, set, Varies)
         : null;
@@ -55,8 +56,7 @@ internal sealed class LevelNames(ScenarioResult result)
     public bool AreAllAlike(IReadOnlyCollection<string> sets) =>
         lines.DistinctBy(line => string.Concat(line.Ascending.Select(point => sets.Contains(point.Set)))).Count() == 1;
 
-    /// <summary>A factor inside a sentence. One without a label of its own is called by the end of its path: the last
-    /// step, and its owner if that is a single word such as <c>count</c>.</summary>
+    /// <summary>A factor's name inside a sentence. Without a label of its own, it is the last step of its key. If that is a single word, the step before comes too: <c>faults.crash.share</c> gives <c>crash share</c>.</summary>
     public static string NameFactor(FactorLevel level)
     {
         string[] steps = [.. level.ForDisplay.Label.Split(['.', ':'], StringSplitOptions.TrimEntries)
@@ -70,8 +70,7 @@ internal sealed class LevelNames(ScenarioResult result)
     public string WithKey(FactorLevel level) =>
         result.Sweep is null ? SweepLabels.InWords(level) : $"{Key}={SweepLabels.Brief(level)}";
 
-    /// <summary>Several levels that reach an end of their line are a threshold, which needs only its first level.
-    /// </summary>
+    /// <summary>Names the flagged levels of a line. If they reach one of its ends, that reads <c>at 10% and above</c> or <c>at 5% and below</c>.</summary>
     private static string NameRange((FactorLevel Level, bool IsNamed)[] line, bool hasKey)
     {
         Func<FactorLevel, string> name = hasKey ? InWords : SweepLabels.Brief;
@@ -82,7 +81,7 @@ internal sealed class LevelNames(ScenarioResult result)
             : SweepLabels.Ranges(line, name);
     }
 
-    /// <summary>A number of nodes stands before its noun.</summary>
+    /// <summary>A level with its factor, such as <c>3 offline nodes</c> or <c>backup age 2m</c>.</summary>
     private static string InWords(FactorLevel level) => level.ForDisplay switch
     {
         { Nodes: { } nodes, Label: FactorLevel.OfflineShare } => nodes.Text("offline nodes"),

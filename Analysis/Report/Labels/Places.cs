@@ -2,10 +2,10 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Names the sets and conditions in which something happened.</summary>
+/// <summary>Names the scopes in which something happened. A scope is one set under one condition.</summary>
 internal sealed class Places(ScenarioResult result, DisplayNames names)
 {
-    /// <summary>For instance <c> with hcu under 'outage'</c>; empty if the result has no other place.</summary>
+    /// <summary>A phrase such as <c> with hcu under 'outage'</c>; empty if the result has only one scope.</summary>
     public string Locate(IReadOnlyCollection<FindingScope> scopes) => string.Join(", and",
         GroupSets(scopes, everywhere: " under every condition").Select(sets =>
             (result.Sets.Count == 1 ? "" : names.With([.. sets])) + sets.Key));
@@ -16,24 +16,25 @@ internal sealed class Places(ScenarioResult result, DisplayNames names)
         let isOfAllSets = sets.Count() == result.Sets.Count && sets.Key is not ""
         select ((isOfAllSets ? "" : names.Span([.. sets])) + sets.Key).Trim());
 
-    /// <summary>What follows the label of sets that need a change to flow-go, unless all sets do.</summary>
+    /// <summary>The suffix "(not in flow-go)" if that holds for all these scopes, but not for every set; else empty.</summary>
     public string MarkIfNotInFlowGo(IEnumerable<FindingScope> scopes) =>
         result.Sets.Any(result.IsInFlowGo) && !scopes.Any(scope => result.IsInFlowGo(scope.Set!))
             ? ArmLabels.NotInFlowGo
             : "";
 
-    /// <summary>The phrase that names a finding's condition and stratum.</summary>
+    /// <summary>The phrase that names a finding's condition and, in a study of a rare cause, its stratum.</summary>
     public static string Under(ScenarioResult result, FindingScope scope) =>
         MetricFormatter.Under(result.AsSampled(scope).Condition ?? result.Conditions[0], result)
-            + result.RareCause switch
-            {
-                null => "",
-                var cause when scope.LostNodes is null => $" {RareCauseText.Where(cause, scope.Stratum)}",
-                { Screening.Strata.Count: > 1 } => $" predicted to lose {scope.LostNodes} execution nodes",
-                _ => "",
-            };
+            + NameStratum(result, scope);
 
-    /// <summary>The sets by the words for their conditions.</summary>
+    private static string NameStratum(ScenarioResult result, FindingScope scope) => result.RareCause switch
+    {
+        null => "",
+        var cause when scope.LostNodes is null => $" {RareCauseText.Where(cause, scope.Stratum)}",
+        { Screening.Strata.Count: > 1 } => $" predicted to lose {scope.LostNodes} execution nodes",
+        _ => "",
+    };
+
     private IEnumerable<IGrouping<string, string>> GroupSets(IEnumerable<FindingScope> scopes, string everywhere) =>
         scopes.Select(result.AsSampled).Distinct().GroupBy(scope => scope.Set ?? result.Sets[0])
             .GroupBy(group => IsWhole(group) ? everywhere : NameConditions(group), group => group.Key);

@@ -16,15 +16,9 @@ internal sealed class SetDescriptions(ScenarioResult result)
     /// <summary>More sets than this are the rows of a table.</summary>
     private const int MaxColumns = 4;
 
+    /// <summary>The users' descriptions, under every name of their sets.</summary>
     public IReadOnlyDictionary<string, string> ByName { get; } = (result.Descriptions?.AsEnumerable() ?? [])
-        .SelectMany(description => result.Arms.Where(arm => arm.Set == description.Key)
-            .SelectMany(arm => new[] { arm.Label, arm.Series })
-            .Concat(from sample in result.RareCause?.Samples ?? []
-                    from arm in sample.Result.Arms
-                    where arm.Set == description.Key
-                    select arm.Name)
-            .Concat(SeriesOf(result, description.Key)).Prepend(description.Key),
-            (description, name) => (name, description.Value))
+        .SelectMany(description => ListNames(result, description.Key), (description, name) => (name, description.Value))
         .DistinctBy(entry => entry.name).ToDictionary();
 
     /// <summary>How the sets differ, in a line each: the baseline's values, and what each other set changes. A swept
@@ -46,8 +40,8 @@ internal sealed class SetDescriptions(ScenarioResult result)
     /// <summary>The table of the values in which the sets differ; none without any.</summary>
     public IEnumerable<SummaryTable> Differences() => Differences(result.Sets, result.SetValues);
 
-    /// <inheritdoc cref="Differences()"/>
-    /// <param name="all">By set and key.</param>
+    /// <summary>The same table for any sets. Many sets become its rows, and a few its columns.</summary>
+    /// <param name="all">The values by set and key.</param>
     public static IEnumerable<SummaryTable> Differences(
         IEnumerable<string> names, IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? all)
     {
@@ -79,15 +73,32 @@ internal sealed class SetDescriptions(ScenarioResult result)
 
     private SweepLabel? SweptLabel(string label) => SweepLabels.Find(result, NameIn(label));
 
-    /// <summary>The descriptions, or else the values, of the sets that a plot's labels name but do not describe. A
-    /// series stands for all its arms.</summary>
-    public IEnumerable<string> Caption(string labels) =>
-        from same in ByName.Concat(Values?.Concat(OfSeries()).Where(set => !ByName.ContainsKey(set.Key)) ?? [])
-            .Where(set => HasName(labels, set.Key)).GroupBy(set => set.Value, set => set.Key)
-        let names = same.Where(name =>
-            !HasName(labels, $"{name}: {same.Key}") && same.Count(other => HasName(name, other)) == 1)
-        where names.Any()
-        select $"{string.Join(", ", names)}: {same.Key}";
+    /// <summary>Lines such as <c>a, b: gain 0.06</c> for the sets that a plot's labels name but do not describe. A set without a description gets its values instead. A series stands for all its arms.</summary>
+    public IEnumerable<string> Caption(string labels)
+    {
+        var undescribed = Values?.Concat(OfSeries()).Where(set => !ByName.ContainsKey(set.Key)) ?? [];
+        var namesByText =
+            ByName.Concat(undescribed).Where(set => HasName(labels, set.Key)).GroupBy(set => set.Value, set => set.Key);
+        foreach (IGrouping<string, string> same in namesByText)
+        {
+            string[] names = [.. same.Where(name => !IsDescribedInLabels(name) && !ContainsAnotherName(name))];
+            if (names is not []) yield return $"{string.Join(", ", names)}: {same.Key}";
+
+            bool IsDescribedInLabels(string name) => HasName(labels, $"{name}: {same.Key}");
+
+            bool ContainsAnotherName(string name) => same.Count(other => HasName(name, other)) != 1;
+        }
+    }
+
+    /// <summary>A set's own name, and those of its arms and series.</summary>
+    private static IEnumerable<string> ListNames(ScenarioResult result, string set) =>
+    [
+        set,
+        .. result.Arms.Where(arm => arm.Set == set).SelectMany(arm => new[] { arm.Label, arm.Series }),
+        .. (result.RareCause?.Samples ?? []).SelectMany(sample => sample.Result.Arms)
+            .Where(arm => arm.Set == set).Select(arm => arm.Name),
+        .. SeriesOf(result, set),
+    ];
 
     private static IEnumerable<string> SeriesOf(ScenarioResult result, string set) =>
         result.LevelsOf(set).Where(level => level.Kind is FactorKind.Series).Select(level => level.Text);
@@ -103,6 +114,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
                select KeyValuePair.Create(line.name, Changes(differing.ToDictionary()));
     }
 
+    /// <summary>Lists the values that differ from the baseline's, or all values if none does.</summary>
     private string Changes(IReadOnlyDictionary<string, string> values)
     {
         IReadOnlyDictionary<string, string> baseline = result.SetValues!.GetValueOrDefault(
@@ -136,17 +148,23 @@ internal sealed class SetDescriptions(ScenarioResult result)
         return [first with { Notes = [.. notes, .. first.Notes], SetNotes = notes.Length }, .. tables.Skip(1)];
     }
 
+    /// <summary>Whether a text has a name as a whole, and not as part of a longer name or number.</summary>
     private static bool HasName(string text, string name) =>
         name.Length > 0 && Regex.IsMatch(text, $@"(?<![\w.-]){Regex.Escape(name)}(?!\.?[\w-])");
 
+    /// <summary>The start of a label: <c>hcu (2 halts)</c> and <c>hcu, 2m</c> both give <c>hcu</c>.</summary>
     private static string NameIn(string label) => label.Split([" (", ", "], StringSplitOptions.None)[0];
 
     /// <summary>Lists the changed parameters: <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
-    public static string ListChanges(ProposedSet set) =>
-        set.Changes.Count == 0 || set.HasOtherChanges ? NameProposal(set)
-        : string.Join(
-            ", ", set.Changes.Select((parameter, i) => $"{parameter.Name} {parameter.Value} (now {parameter.Today}"
-            + (set.NeedsRelease && i == set.Changes.Count - 1 ? $"; {Release})" : ")")));
+    public static string ListChanges(ProposedSet set)
+    {
+        if (set.Changes.Count == 0 || set.HasOtherChanges) return NameProposal(set);
+        return string.Join(", ", set.Changes.Select((parameter, i) =>
+        {
+            string release = set.NeedsRelease && i == set.Changes.Count - 1 ? $"; {Release}" : "";
+            return $"{parameter.Name} {parameter.Value} (now {parameter.Today}{release})";
+        }));
+    }
 
     private static string NameProposal(ProposedSet set) =>
         $"the set {set.Set}{(set.NeedsRelease ? $" ({Release})" : "")}";

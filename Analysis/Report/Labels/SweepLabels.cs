@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Factors">What the values stand for.</param>
 internal sealed record SweepLabel(string Whole, string Values, string Factors);
 
-/// <summary>Names and selects the sets of a sweep by their factors, for tables and charts.</summary>
+/// <summary>Names and selects the sets of a sweep, for tables and charts. A factor is a swept key, and a level is one of its values. The simulated level may differ from the written one, as when a share is rounded to whole nodes.</summary>
 internal static class SweepLabels
 {
     /// <summary>A set's label; null if it is not part of a sweep.</summary>
@@ -43,6 +43,7 @@ internal static class SweepLabels
            where levels.Length > 0
            let axis = levels.First(level =>
                result.Curve is { } curve ? level.Factor == curve.Axis : level.Kind is not FactorKind.Series)
+           // The user's choices and series come before the environment and node counts.
            let others = levels.Where(level => level != axis).OrderBy(level => level.Kind >= FactorKind.Environment)
            select new StudyArm(set, Named(others.Take(1).Select(level => Across(result, level))), "")
            {
@@ -91,7 +92,9 @@ internal static class SweepLabels
         List<List<FactorLevel>> ranges = [[]];
         foreach ((FactorLevel level, bool isNamed) in line)
         {
-            if (!isNamed || !level.IsNumber || ranges[^1] is [{ IsNumber: false }]) ranges.Add([]);
+            // A level that is left out ends a range, and a word is a range of its own.
+            bool followsWord = ranges[^1] is [{ IsNumber: false }];
+            if (!isNamed || !level.IsNumber || followsWord) ranges.Add([]);
             // Two shares may round to the same nodes.
             if (isNamed && !ranges[^1].Any(other => Brief(other) == Brief(level))) ranges[^1].Add(level);
         }
@@ -99,9 +102,13 @@ internal static class SweepLabels
         ranges.RemoveAll(range => range is []);
         if (ranges.All(range => range is [_]))
             return $"at {Strings.Joined(ranges.Select(levels => Name(levels[0])), "and")}";
-        return Strings.Joined(ranges.Select(range => range is [var first, .., var last]
-            ? $"from {Name(first)} {(last.Position < first.Position ? "down" : "up")} to {Brief(last)}"
-            : $"at {Name(range[0])}"), "and");
+        return Strings.Joined(ranges.Select(NameRange), "and");
+
+        string NameRange(List<FactorLevel> range)
+        {
+            if (range is not [var first, .., var last]) return $"at {Name(range[0])}";
+            return $"from {Name(first)} {(last.Position < first.Position ? "down" : "up")} to {Brief(last)}";
+        }
 
         string Name(FactorLevel level) => opening is not null && level == ranges[0][0] ? opening(level) : Brief(level);
     }
@@ -112,8 +119,7 @@ internal static class SweepLabels
         same.Select(level => level.ForDisplay.Text).Distinct().ToArray() is [var only]
             ? only : $"up to {same.First().Text}";
 
-    /// <summary>A level as it names a line or panel. It keeps the written text if another level simulated the same.
-    /// </summary>
+    /// <summary>A level with a text that holds for all its sets, to name a line or panel. If another level was simulated with the same value, the written one follows in parentheses.</summary>
     public static FactorLevel Across(ScenarioResult result, FactorLevel level)
     {
         if (level.Simulated is not { } shown) return level;
@@ -148,9 +154,9 @@ internal static class SweepLabels
     /// </summary>
     public static string[] Ends(ScenarioResult result, IEnumerable<string> sets)
     {
-        var all = sets.SelectMany(set => result.LevelsOf(set), (set, level) => (set, level))
+        var byFactor = sets.SelectMany(set => result.LevelsOf(set), (set, level) => (set, level))
             .Where(entry => entry.level.Value is not null).GroupBy(entry => entry.level.Factor);
-        return [.. all.SelectMany(factor => (string[])
+        return [.. byFactor.SelectMany(factor => (string[])
             [factor.MinBy(entry => entry.level.Value).set, factor.MaxBy(entry => entry.level.Value).set])
             .Distinct()];
     }

@@ -20,7 +20,7 @@ internal sealed record KeyCell(RichText Content, Tone Tone = Tone.Plain)
 
     public string Text => Content.Text;
 
-    /// <summary>Whether the schedule rules out any other value, which the text marks.</summary>
+    /// <summary>Whether the value is 0 because the scenario's schedule allows nothing else. The text marks that.</summary>
     public bool IsZeroByConstruction { get; init; }
 
     public KeyCell FollowedBy(string words) => this with { Content = Content + words, Amount = Amount + words };
@@ -28,7 +28,7 @@ internal sealed record KeyCell(RichText Content, Tone Tone = Tone.Plain)
     /// <summary>One of the runs that the cell counts; null for none.</summary>
     public RunKey? Run { get; init; }
 
-    /// <summary>What it counts in that run: a finding's code or a stall, with any kind of it after a colon.</summary>
+    /// <summary>What the cell counts in <see cref="Run"/>: a finding's code, or a stall such as <c>stall:Sealing</c>.</summary>
     public string? Event { get; init; }
 
     /// <summary>The estimate that it shows in a sweep's grid; null elsewhere.</summary>
@@ -41,7 +41,7 @@ internal sealed record KeyColumn(string Heading, IReadOnlyList<KeyCell> Cells)
     /// <summary>The heading that it shares with its neighbours; empty for none.</summary>
     public string Group { get; init; } = "";
 
-    /// <summary>Whether it completes the rows' labels.</summary>
+    /// <summary>Whether its cells are a further part of the rows' labels, and not values.</summary>
     public bool IsLabel { get; init; }
 
     /// <summary>Whether its cells are sentences, which may wrap.</summary>
@@ -60,28 +60,32 @@ internal sealed record KeyRow(string Label)
 
 /// <summary>The main table of a report's section (Results, or "What happened"), independent of any output
 /// format.</summary>
-/// <param name="Caption">What the cells are. It follows the part's heading and a comma, and may be empty.</param>
+/// <param name="Caption">What the cells are. It follows the section's name, and may be empty.</param>
 /// <param name="Notes">The legend, and what the table leaves out.</param>
 internal sealed record KeyTable(
     string Caption, IReadOnlyList<KeyRow> Rows, IReadOnlyList<KeyColumn> Columns, IReadOnlyList<string> Notes)
 {
-    /// <summary>The heading of the labels; empty for none.</summary>
+    /// <summary>The top left cell, above the rows' labels; empty for none.</summary>
     public string Corner { get; init; } = "";
 
     /// <summary>The rows that have a sentence instead of cells. They follow the others.</summary>
     public IReadOnlyList<string> Sentences { get; init; } = [];
 
-    /// <summary>What Results has instead of rows and columns, unless it is a grid or a timeline.</summary>
+    /// <summary>The blocks that Results prints instead of rows and columns; empty for a grid or a timeline.</summary>
     public IReadOnlyList<ResultBlock> Blocks { get; init; } = [];
 
-    /// <summary>What the sets of Results stand for. It is printed before them, as a part of its own.</summary>
+    /// <summary>The descriptions of the sets, which are printed before Results as the section Sets.</summary>
     public IReadOnlyList<LabelledLine> Sets { get; init; } = [];
 
-    /// <summary>What the part is called instead of its usual name; null for that.</summary>
+    /// <summary>Replaces the section's usual name; null to keep that.</summary>
     public string? Title { get; init; }
 
     /// <summary>The section's name with the caption. A table with rows takes a comma, because scripts read a line that
     /// begins with <c>Results: </c> as the results folder.</summary>
-    public string Heading(string name) =>
-        (Title ?? name) + (Caption is "" ? "" : $"{(Rows.Count + Blocks.Count == 0 ? ':' : ',')} {Caption}");
+    public string Heading(string name)
+    {
+        if (Caption is "") return Title ?? name;
+        char separator = Rows.Count + Blocks.Count == 0 ? ':' : ',';
+        return $"{Title ?? name}{separator} {Caption}";
+    }
 }

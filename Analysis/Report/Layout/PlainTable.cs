@@ -2,14 +2,13 @@ using System.IO;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A table as aligned columns, split into blocks that fit the width.</summary>
+/// <summary>Writes a table as aligned columns. If it is too wide, it is split into blocks that each repeat the labels.</summary>
 internal static class PlainTable
 {
     /// <summary>Separates a row's group from its label: <c>execution nodes: restore</c>.</summary>
     public static readonly RichText GroupMark = ": ";
 
-    /// <summary>Separates counts from their rate, which must be the cell's first figure. Here it becomes the spaces
-    /// that line up the rates of a column.</summary>
+    /// <summary>Separates counts from their rate, as in <c>3/10 = 30%</c>. The rate must be the cell's first value. This class replaces the mark with spaces that line up the rates of a column.</summary>
     public static readonly RichText RateMark = " = ";
 
     private const int Gap = 3;
@@ -22,7 +21,9 @@ internal static class PlainTable
         int[] widths = [.. table.Header.Select((_, column) => lines.Max(line => line.Cells[column].Length))];
         // Narrow the gap and wrap the labels before splitting the table into blocks.
         int room = width - widths.Skip(1).Sum(columnWidth => columnWidth + Gap - 1);
-        int gap = room - (widths.Length - 1) >= widths[0] || room < Math.Min(widths[0], MinLabel) ? Gap : Gap - 1;
+        bool fitsWithFullGap = room - (widths.Length - 1) >= widths[0];
+        bool mustSplit = room < Math.Min(widths[0], MinLabel);
+        int gap = fitsWithFullGap || mustSplit ? Gap : Gap - 1;
         if (gap < Gap && room < widths[0])
         {
             lines = [.. lines.SelectMany(
@@ -35,9 +36,7 @@ internal static class PlainTable
         for (int first = 1, count; first < widths.Length; first += count)
         {
             count = 1;
-            while (first + count < widths.Length
-                && widths[0]
-                + widths[first..(first + count + 1)].Sum(columnWidth => columnWidth + gap) <= width) count++;
+            while (first + count < widths.Length && Fits(widths[first..(first + count + 1)])) count++;
             int last = first + count - 1;
             int[] before = [0, .. Enumerable.Range(first, count - 1)];
             foreach ((string[] cells, Tone tone) in lines)
@@ -50,6 +49,8 @@ internal static class PlainTable
 
             text.Write("\n");
         }
+
+        bool Fits(int[] block) => widths[0] + block.Sum(columnWidth => columnWidth + gap) <= width;
     }
 
     /// <summary>Wraps a row's label over several lines, with the cells on the last.</summary>
@@ -60,6 +61,7 @@ internal static class PlainTable
             (string[])[part, .. cells.Skip(1).Select(cell => i == label.Length - 1 ? cell : "")]);
     }
 
+    /// <summary>The header and the rows. A row labelled <c>group: label</c> is indented below a line for its group.</summary>
     private static List<(string[], Tone)> Lines(SummaryTable table)
     {
         List<(string[], Tone)> lines = [([.. table.Header], Tone.Plain)];
@@ -77,9 +79,14 @@ internal static class PlainTable
                 parentPrefix.Length > 1 && path.Length > parentPrefix.Length && path.AsSpan().StartsWith(parentPrefix);
             if (!isPart) parentPrefix = path;
             if (path is [var groupName, _, ..] && groupName != group)
-                lines.Add(([group = groupName, .. cells.Select(_ => "")], Tone.Plain));
-            (string indent, int implied) =
-                isPart ? ("    ", parentPrefix.Length) : path.Length > 1 ? ("  ", 1) : ("", 0);
+            {
+                group = groupName;
+                lines.Add(([groupName, .. cells.Select(_ => "")], Tone.Plain));
+            }
+
+            // The lines above already show the first steps of the label.
+            (string indent, int implied) = path.Length > 1 ? ("  ", 1) : ("", 0);
+            if (isPart) (indent, implied) = ("    ", parentPrefix.Length);
             lines.Add(([indent + string.Join(GroupMark.Text, path[implied..]), .. cells], table.ToneOf(i)));
         }
 

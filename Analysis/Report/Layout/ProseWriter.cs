@@ -23,7 +23,7 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
     public static TextWriter For(TextWriter text, int? columns) =>
         columns is { } width ? new ProseWriter(text, width) : text;
 
-    /// <summary>The writer for data, such as JSON, a script or a log.</summary>
+    /// <summary>The underlying writer, which does not wrap. It is for data, such as JSON, a script or a log.</summary>
     public static TextWriter Verbatim(TextWriter text) => (text as ProseWriter)?.terminal ?? text;
 
     /// <summary>The width at which a writer wraps; null if it does not.</summary>
@@ -35,6 +35,7 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
     {
         lock (gate)
         {
+            // A progress line starts with a carriage return.
             if (value is null or ['\r', ..])
             {
                 terminal.Write(value);
@@ -49,7 +50,7 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
         }
     }
 
-    /// <summary>Text has tones only in lines that are already laid out.</summary>
+    /// <summary>Writes without wrapping, as only lines that are already laid out have tones.</summary>
     void IToneWriter.Write(string text, Tone tone)
     {
         lock (gate)
@@ -81,7 +82,7 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
         terminal.Write(line + "\n");
     }
 
-    /// <summary>A line continues below the text that follows its label, or else a little further in.</summary>
+    /// <summary>The indent of a wrapped line's further rows: up to the end of its label, or else two more spaces.</summary>
     private string Indent(string line)
     {
         Match label = Label().Match(line);
@@ -89,9 +90,11 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
         return new string(' ', hasLabel ? label.Length : line.Length - line.TrimStart().Length + 2);
     }
 
+    /// <summary>Matches a line that starts with a bar, or has two gaps of two or more spaces.</summary>
     [GeneratedRegex(@"^\||\S  +\S.*  \S")]
     private static partial Regex TableRow();
 
+    /// <summary>Matches the start of a line up to the end of its first gap of two or more spaces.</summary>
     [GeneratedRegex(@"^ *\S.*?  +")]
     private static partial Regex Label();
 }

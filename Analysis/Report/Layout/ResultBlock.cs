@@ -2,8 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>One metric, in one period, under one condition, with a row for each set. A study with only one set has a
-/// row for each condition and period instead.</summary>
+/// <summary>A small table in the report's section Results: one metric, in one period, under one condition, with a row for each set. A study with only one set has a row for each condition and period instead.</summary>
 /// <param name="Statistic">The heading of the values, such as <c>median</c>.</param>
 /// <param name="Level">The heading of their intervals, such as <c>90% CI</c>.</param>
 /// <param name="Notes">What has no column, such as a calculated risk or a skewed mean.</param>
@@ -33,6 +32,7 @@ internal sealed record ResultBlock(
 /// <summary>A row of a <see cref="ResultBlock"/>. A text is empty where it does not apply.</summary>
 internal sealed record BlockRow(string Label, string Value)
 {
+    /// <summary>The position of <see cref="Verdict"/> in <see cref="Cells"/>.</summary>
     public const int VerdictColumn = 4;
 
     public string Interval { get; init; } = "";
@@ -47,17 +47,17 @@ internal sealed record BlockRow(string Label, string Value)
     /// <summary>Bad if the value counts a problem, and otherwise good if the verdict is.</summary>
     public Tone Tone { get; init; }
 
-    /// <summary>Null without a finite value.</summary>
+    /// <summary>The value and interval to draw; null without a finite value.</summary>
     public ValueBar? Bar { get; init; }
 
     /// <summary>The estimate that it shows; null for a value from elsewhere.</summary>
     [JsonIgnore]
     public EstimateKey? Key { get; init; }
 
-    /// <summary>The term in its value or verdict; null for none.</summary>
+    /// <summary>A term in its value or verdict that the legend explains; null for none.</summary>
     internal BlockTerm? Term { get; init; }
 
-    /// <inheritdoc cref="KeyCell.IsZeroByConstruction"/>
+    /// <summary>Whether the value is 0 because the scenario's schedule allows nothing else.</summary>
     internal bool IsZeroByConstruction { get; init; }
 
     [JsonIgnore]

@@ -9,7 +9,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A table of formatted text for a terminal or report.</summary>
+/// <summary>A table of formatted text, with writers for aligned Markdown and for a list. Its static members build the table of all metrics of a study (<see cref="Of"/>) and its notes, which other tables use too.</summary>
 /// <param name="Title">The heading; empty for none.</param>
 /// <param name="Rows">The cells, row by row.</param>
 /// <param name="Notes">Notes on how to read the values.</param>
@@ -143,20 +143,19 @@ internal sealed record SummaryTable(
     public static string FigureText(SetEstimate figure, MetricDefinition metric)
     {
         if (figure.Estimate is not { } estimate) return NotMeasured;
+
+        // A metric that counts failures shows in how many runs any occurred.
         if (figure.Any is { } any)
         {
+            int unmeasured = figure.Runs - any.Runs;
             return CountText.Long(figure, any, metric) + CountText.Censoring(figure, metric)
-                + (any.Runs == figure.Runs ? "" : FormattableString.Invariant(
-                    $"; not measured in {figure.Runs - any.Runs}"));
+                + (unmeasured == 0 ? "" : FormattableString.Invariant($"; not measured in {unmeasured}"));
         }
 
         string text = estimate.ToText(metric.Decimals) + Estimate.MeanText(figure.MeanBeside, metric.Decimals);
         if (estimate.N != figure.Runs) text += FormattableString.Invariant($" of {figure.Runs} runs");
-        return FarOff(figure, metric) is { } worst
-            ? $"{text}, worst {CensoredValue.Sign(worst.Censoring)}"
-                + worst.Value.ToString("F" + metric.Decimals.ToString(CultureInfo.InvariantCulture),
-                    CultureInfo.InvariantCulture)
-            : text;
+        if (FarOff(figure, metric) is not { } worst) return text;
+        return $"{text}, worst {CensoredValue.Sign(worst.Censoring)}{CensoredValue.Text(worst.Value, metric.Decimals)}";
     }
 
     /// <summary>
@@ -181,8 +180,9 @@ internal sealed record SummaryTable(
             + "\"-\" is not measured";
         if (study.Metrics.Any(metric => metric.Sets.Any(estimate => estimate.Any is not null)))
             yield return CountText.Note;
-        if (study.Metrics.Where(metric => metric.Metric.IsWindowMetric).Select(metric => metric.Metric.Name).ToArray()
-            is [_, ..] means)
+        string[] means =
+            [.. study.Metrics.Where(metric => metric.Metric.IsWindowMetric).Select(metric => metric.Metric.Name)];
+        if (means is not [])
             yield return $"means with 95% CIs, whose verdicts are about means at any n: {string.Join(", ", means)}";
         foreach (string note in AlikeNotes(study)) yield return note;
     }

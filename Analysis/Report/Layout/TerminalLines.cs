@@ -25,8 +25,10 @@ internal static class TerminalLines
         else text.Write(words);
     }
 
+    /// <summary>Breaks a line at spaces into rows of at most the width, and indents all rows but the first.</summary>
     public static IEnumerable<string> Wrapped(string line, int width, string indent)
     {
+        // This copy stays aligned with the line, but has spaces only where the line may break.
         string breaks = line.Length > width ? CopiedText.Glued(line) : line;
         while (line.Length > width)
         {
@@ -34,9 +36,9 @@ internal static class TerminalLines
             int end = breaks.LastIndexOf(' ', width);
             if (end <= indent.Length) end = breaks.IndexOf(' ', Math.Max(width, indent.Length));
             if (end < 0) break;
-            // A unit stays with its number.
-            if (line.AsSpan(end) is [' ', 's', ' ' or '.' or ',' or ';' or ')', ..] or [' ', 's'])
-                end = Math.Max(indent.Length + 1, breaks.LastIndexOf(' ', end - 1));
+            // The unit "s" stays with its number.
+            bool unitFollows = line.AsSpan(end) is [' ', 's', ' ' or '.' or ',' or ';' or ')', ..] or [' ', 's'];
+            if (unitFollows) end = Math.Max(indent.Length + 1, breaks.LastIndexOf(' ', end - 1));
             yield return line[..end].TrimEnd();
             line = indent + line[end..].TrimStart(' ');
             breaks = breaks[^(line.Length - indent.Length)..].PadLeft(line.Length);

@@ -4,13 +4,12 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words what did not happen, such as <c>no run halted</c>, but only if every run's record would have shown
-/// it.</summary>
+/// <summary>Words what did not happen, such as <c>no run halted</c>, but only if every run's record would have shown it. Such a clause is a denial. A fatal harm is a fork, a halt or a divergence.</summary>
 internal sealed class AbsentHarms(Outcomes outcomes)
 {
     private readonly ScenarioResult result = outcomes.Result;
 
-    /// <summary>The clauses on what no run had.</summary>
+    /// <summary>The denials that hold for all runs; none if the result has an error.</summary>
     /// <param name="reportsStall">Whether the Answer has a stall, of which a reader would ask whether it ended.</param>
     public IEnumerable<string> List(bool reportsStall)
     {
@@ -25,8 +24,8 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         return clauses.OfType<string>();
     }
 
-    /// <summary>What to say of a set and condition that has no fact of its own.</summary>
-    /// <param name="mostSevere">What other sets had.</param>
+    /// <summary>The denial for a set and condition that has no fact of its own, such as <c>no problem</c>.</summary>
+    /// <param name="mostSevere">The worst fact of the other sets.</param>
     /// <param name="sharesHarm">Whether it has the harms that all sets have.</param>
     public string Deny(FindingScope scope, Fact mostSevere, bool sharesHarm)
     {
@@ -39,8 +38,7 @@ internal sealed class AbsentHarms(Outcomes outcomes)
             : "only what all have";
     }
 
-    /// <summary>What to say first of a set and condition that has other facts, but not the fatal one of other sets.
-    /// Null if it has that too, or may have.</summary>
+    /// <summary>Denies the fatal harm of other sets for one set and condition, as in <c>no halt</c>. Null if the harm is not fatal, or this set has it too or may have it.</summary>
     public string? DenyFatal(FindingScope scope, Fact mostSevere)
     {
         ScopedRuns? sample = result.Samples.FirstOrDefault(other => other.Scope == scope);
@@ -63,6 +61,8 @@ internal sealed class AbsentHarms(Outcomes outcomes)
     {
         if (result.Samples.All(HasNoStall)) return ["nothing stalled"];
         if (outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Halt)) return [];
+
+        // An open stall lasted until the end of its run.
         StageStalls[] all = [.. result.Samples.SelectMany(StageStalls.Find)];
         if (all.Any(stage => stage.IsOpen)) return [];
         if (all is [] || !result.Samples.All(sample => sample.Runs.All(StageStalls.CanShow))) return ["no run halted"];
@@ -80,6 +80,7 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         [.. FindingCatalogue.All.Where(rule =>
             rule is { Code: LossFindings.Code } or { Symptom: SymptomKind.UnsealedTransactions })]);
 
+    /// <summary>Denies divergence for the whole result, as far as it was observed; null if a node diverged or divergence was not measured.</summary>
     private string? DenyDivergence()
     {
         if (result.Divergence?.Arms is not { } arms || arms.Any(arm => arm.ForkedRuns > 0)) return null;

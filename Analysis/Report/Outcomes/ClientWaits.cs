@@ -20,13 +20,14 @@ internal sealed class ClientWaits(ScenarioResult result)
     /// <summary>The median of the wait; null if it was not measured.</summary>
     public MetricDefinition? Median => latencyName is null ? null : MetricCatalogue.Named($"{latencyName}-p50");
 
+    /// <summary>The p99 of the wait; null if it was not measured.</summary>
     public MetricDefinition? Tail => latencyName is null ? null : MetricCatalogue.Named($"{latencyName}-p99");
 
-    /// <summary>The median of finality, which the wait for a seal hides; null if that is the wait.</summary>
+    /// <summary>The median finality latency, as a second metric; null if <see cref="Median"/> is that already, or is null.</summary>
     public MetricDefinition? Finality =>
         latencyName is null || latencyName == Latencies[^1] ? null : ArrivalObserver.FinalP50;
 
-    /// <summary>A median over whole runs. A halt leaves none, as it would cover only the healthy time before.</summary>
+    /// <summary>The median of a latency over the runs. Null after a fork or halt, as it would cover only the healthy time.</summary>
     public static TypicalTime? ReadTypical(ScopedRuns sample, MetricDefinition? latency) =>
         latency is null || sample.Runs.Any(HasStopped) ? null : TypicalTime.Read(sample, latency.Name);
 
@@ -35,7 +36,7 @@ internal sealed class ClientWaits(ScenarioResult result)
     public bool HasLongest { get; } =
         result.Samples.Any(sample => sample.Runs.Any(run => run.Health?.LongestWaits is not null));
 
-    /// <summary>What <see cref="ReadTail"/> gives.</summary>
+    /// <summary>The display name of the value that <see cref="ReadTail"/> returns.</summary>
     public string TailName => HasLongest ? "time to seal" : Tail!.DisplayName;
 
     /// <summary>The longest wait of the worst run.</summary>
@@ -46,8 +47,7 @@ internal sealed class ClientWaits(ScenarioResult result)
         return each is [] || sample.Runs.Any(HasStopped) ? null : FormattedValue.Largest(each);
     }
 
-    /// <summary>What kept some clients waiting while no stage stalled; null unless it covers half of the longest wait.
-    /// </summary>
+    /// <summary>What kept some clients of the worst run waiting while no stage stalled; null unless it accounts for half of that run's longest wait.</summary>
     public Blocker? FindBlocker(ScopedRuns sample)
     {
         Measurement? worst = sample.Runs.MaxBy(run => RunDelays.ReadLongest(run)?.Value);
@@ -67,6 +67,8 @@ internal sealed class ClientWaits(ScenarioResult result)
     {
         if (Tail is not { Name: var latency } || sample.Runs.Any(HasStopped)) return null;
         string[] metrics = [latency, .. RunPeriods.Parts.Select(period => PeriodMetrics.In(latency, period).Name)];
+
+        // The p99 may fall on transactions that are never sealed, and then has no value.
         if (sample.Runs.Any(run => metrics.Any(name => EndlessQuantiles.InRun(run, name) is not null))) return null;
         CensoredValue?[] each = [.. sample.Runs.Select(run =>
             metrics.Select(name => CensoredValues.Find(run, name)).MaxBy(wait => wait?.Value))];

@@ -6,7 +6,8 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Compares a scenario's only set with its control: the same seeds without the faults and mishaps. It words
 /// what those changed, and then in one line the harms that both have.</summary>
-/// <param name="outcomes">Those of the set and its control.</param>
+/// <remarks>An effect is a harm that only the set has, and a change is a measure or a step of the plan that differs from the control's. A fatal harm is a fork, a halt or a divergence.</remarks>
+/// <param name="outcomes">The outcomes of two samples: first the set, then its control.</param>
 internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
 {
     private readonly ScopedRuns set = outcomes.Result.Samples[0], control = outcomes.Result.Samples[1];
@@ -21,9 +22,10 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         .. StageStalls.Find(control).Select(harms.Describe),
     ];
 
-    /// <summary>Only the first mention names the mishaps.</summary>
+    /// <summary>The word "without", which on its first use is followed by the names of the mishaps.</summary>
     private string Without => hasNamedMishaps ? "without" : $"without {NameMishaps()}";
 
+    /// <summary>The sentences of the Answer. The shared harms come first if one is fatal, and otherwise last.</summary>
     public IEnumerable<RichText?> Write()
     {
         // A long stall that both have must not hide a shorter one that only the set has.
@@ -37,8 +39,10 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
             .Where(step => step.Scope == set.Scope && (step.Size is null || effects is not []))];
         Fact[] fates = [.. FateFacts.List(outcomes.Result).Where(fate => fate.Scope == set.Scope)];
         if (effects.Concat(shared).Any(fact => fact.IsFatal))
-            (effects, shared, fates, changes, kept) =
-                (DropSlight(effects), DropSlight(shared), DropSlight(fates), [], []);
+        {
+            (effects, shared, fates) = (DropSlight(effects), DropSlight(shared), DropSlight(fates));
+            (changes, kept) = ([], []);
+        }
 
         bool failsAnyway = shared.Any(fact => fact.IsFatal);
         if (failsAnyway) yield return DescribeShared(shared);
@@ -61,7 +65,7 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
             .Where(fact => fact.Scope == set.Scope && IsShared(fact) == areShared),
     ];
 
-    /// <summary>All stalls have one topic, but each stage is compared with itself.</summary>
+    /// <summary>The control's fact on the same thing; null for none. Unless fatal, facts match by label, as the stalls of all stages have one topic.</summary>
     private Fact? FindCounterpart(Fact fact, Fact[] among) => Array.Find(among, other => other.Scope == control.Scope
         && (fact.IsFatal ? other.Topic == fact.Topic : other.Label == fact.Label));
 
@@ -81,6 +85,7 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     private bool HasChanged(Fact measure, Fact[] all) => measure.Scope == set.Scope && !measure.IsMinor
         && FindCounterpart(measure, all)?.Likeness != measure.Likeness;
 
+    /// <summary>A sentence on a fact, with the control's value in parentheses if there is one.</summary>
     /// <param name="other">The control's counterpart; null for none.</param>
     private RichText Describe(Fact fact, Fact? other)
     {
@@ -104,13 +109,12 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     {
         RichText verdict = $"No clear harm came from {NameMishaps()}";
         MetricDefinition? latency = new ClientWaits(outcomes.Result).Median;
-        return (ClientWaits.ReadTypical(set, latency),
-            ClientWaits.ReadTypical(control, latency)) is ({ } time, { } other)
-            ? verdict + RichText.Say($": {latency!.DisplayName} was {time.Median} ({other.Median} without).")
-            : verdict + ".";
+        TypicalTime? time = ClientWaits.ReadTypical(set, latency), other = ClientWaits.ReadTypical(control, latency);
+        if (time is null || other is null) return verdict + ".";
+        return verdict + RichText.Say($": {latency!.DisplayName} was {time.Median} ({other.Median} without).");
     }
 
-    /// <summary>Only a fatal harm keeps its details, as the others are not what was asked about.</summary>
+    /// <summary>One sentence on the harms that the control has too. Only a fatal harm keeps its details.</summary>
     private RichText? DescribeShared(Fact[] shared)
     {
         if (shared is []) return null;

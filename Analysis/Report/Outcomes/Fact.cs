@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Say">Words some alike facts as one clause, which holds for each of them.</param>
 internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichText> Say)
 {
-    /// <summary>Null for a measure or an achievement, which is no harm.</summary>
+    /// <summary>How grave a harm is; null for a measure or an achievement, which is no harm.</summary>
     public OutcomeRank? Rank { get; init; }
 
     /// <summary>A more exact <see cref="Topic"/>, such as <c>sealing stalled</c>.</summary>
@@ -40,7 +40,7 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>Why it happened, after a comma; empty if that is not known.</summary>
     public string Cause { get; init; } = "";
 
-    /// <summary>Null for none.</summary>
+    /// <summary>The words that follow the clause, such as <c>as planned</c>; null for none.</summary>
     public Sequel? Sequel { get; init; }
 
     /// <summary>Its finding; null for none.</summary>
@@ -55,13 +55,13 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>Whether it is about nodes that the file singles out, and so is told even beside a fatal harm.</summary>
     public bool IsRequested { get; init; }
 
-    /// <summary>Whether it only says that nodes came back as the file has it, and caught up within a minute.</summary>
+    /// <summary>Whether it only says that nodes came back as scheduled, and caught up within a minute.</summary>
     public bool IsQuickReturn { get; init; }
 
     /// <summary>Whether it is a healthy value, which is reported after everything else.</summary>
     public bool IsTypical { get; init; }
 
-    /// <summary>Whether it holds throughout the runs, so that no stall stands for it.</summary>
+    /// <summary>Whether it holds throughout the runs, so that it is reported even beside a stall.</summary>
     public bool IsSteady { get; init; }
 
     /// <summary>Whether only runs that halted have it.</summary>
@@ -70,28 +70,30 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>Whether it is a step of the plan, such as the activation.</summary>
     public bool IsStep { get; init; }
 
-    /// <summary>Whether it is a fork, a halt or a divergence, beside which lesser facts hardly matter.</summary>
+    /// <summary>Whether it is a fork, a halt or a divergence, beside which lesser facts hardly matter. Mere exposure to divergence does not count.</summary>
     public bool IsFatal => Rank <= OutcomeRank.Divergence && Finding?.Rule.Concern is not Concern.Exposure;
 
-    /// <summary>Whether it is a value that the table has too, and neither a harm, a step nor a fate that was asked for.
-    /// </summary>
+    /// <summary>Whether it is a plain measured value, such as a latency, which the table "What happened" has too.</summary>
     public bool IsMeasure => Rank is null && !IsStep && !IsRequested;
 
     /// <summary>Equal for the facts that one clause can tell.</summary>
     public string Likeness => string.Join('|', Topic, Label, Grade, Runs, Cause, Sequel?.Text);
 
-    /// <summary>Gives facts their grades: each is within a factor of the largest of its grade.</summary>
+    /// <summary>Sorts facts by size and sets their <see cref="Grade"/>. A new grade starts where a fact is smaller than the largest of the current grade by over a factor, or is censored differently.</summary>
     /// <param name="slack">A further difference that chance alone may cause, in the unit of the sizes.</param>
-    public static IEnumerable<Fact> Graded(IEnumerable<Fact> facts, double factor, double slack = 0) => Outcomes
-        .Grouped(facts.OrderByDescending(fact => fact.Size?.Value), (top, fact) =>
-            top.Size?.Value > factor * fact.Size?.Value + slack || top.Size?.Censoring != fact.Size?.Censoring)
-        .SelectMany((alike, grade) => alike.Select(fact => fact with { Grade = grade }));
+    public static IEnumerable<Fact> Graded(IEnumerable<Fact> facts, double factor, double slack = 0)
+    {
+        List<List<Fact>> grades = Outcomes.Grouped(facts.OrderByDescending(fact => fact.Size?.Value), StartsNewGrade);
+        return grades.SelectMany((alike, grade) => alike.Select(fact => fact with { Grade = grade }));
+
+        bool StartsNewGrade(Fact top, Fact fact) =>
+            top.Size?.Value > factor * fact.Size?.Value + slack || top.Size?.Censoring != fact.Size?.Censoring;
+    }
 
     /// <summary>The size of the worst run among alike facts.</summary>
     public static RichText Largest(Fact[] alike) => FormattedValue.Largest(alike.Select(fact => fact.Size!)).Plainly;
 
-    /// <summary>The size of the worst run, for a clause that says so itself. It has "up to" only if sets differ.
-    /// </summary>
+    /// <summary>Like <see cref="Largest"/>, for a clause such as "reached …" that already implies a maximum. It has "up to" only if the sets differ.</summary>
     public static RichText Peak(Fact[] alike) =>
         FormattedValue.Largest(alike.Select(fact => fact.Size!.Alone())).Plainly;
 

@@ -6,11 +6,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Lists the fates of nodes that were offline, restored, late or new as facts, such as that they caught
-/// up.</summary>
+/// <summary>Lists as facts what became of nodes that were offline, restored, late or new, such as that they caught up. A <see cref="FateText"/> is a group of nodes with the same kind of event and the same ending.</summary>
 internal static class FateFacts
 {
-    /// <summary>A node's time to catch up varies much with when it happens to ask for blocks.</summary>
+    /// <summary>Times to catch up are alike within this factor, as they vary much with when a node asks for blocks.</summary>
     private const double CatchUpFactor = 2;
 
     /// <summary>With more distinct endings of one kind of event, chance decides among them, so only the worst is
@@ -20,17 +19,13 @@ internal static class FateFacts
     /// <summary>The fates in each set and condition, the most severe first.</summary>
     public static IEnumerable<Fact> List(ScenarioResult result) =>
         from sample in result.Samples
-        let all = FateText.Find(sample.Runs)
-        from nodes in all
-        where IsReported(nodes, all) && !WouldMislead(nodes, all)
-        let ofKind = Array.FindAll(all, other => other.Key.Kind == nodes.Key.Kind && IsReported(other, all))
-        where ofKind.Length <= MaxEndings || nodes == ofKind[0]
-        group (sample, nodes: ofKind.Length <= MaxEndings ? nodes : nodes.WithoutTimes()) by nodes.Key into same
+        from nodes in SelectFates(sample)
+        group (sample, nodes) by nodes.Key into same
         orderby same.Key descending
         let groups = same.ToDictionary(entry => entry.sample.Scope, entry => entry.nodes)
         from fact in Fact.Graded(same.Select(entry => Describe(entry.sample, groups)), CatchUpFactor)
-        select fact with
-        { Size = groups[fact.Scope].LongestCatchUp is { } seconds ? FormattedValue.Duration(seconds) : null };
+        let catchUp = groups[fact.Scope].LongestCatchUp
+        select fact with { Size = catchUp is { } seconds ? FormattedValue.Duration(seconds) : null };
 
     /// <summary>The longest time to catch up in a set's runs; null if none measured one.</summary>
     public static FormattedValue? ReadCatchUp(ScopedRuns sample)
@@ -39,6 +34,18 @@ internal static class FateFacts
             .Select(run => run.Find(FateObserver.CatchUpTime.Name)).Where(time => time is not null)
             .Select(time => FormattedValue.Duration(time!.Value))];
         return each is [] ? null : FormattedValue.Largest(each);
+    }
+
+    /// <summary>The groups of nodes to report for one set and condition.</summary>
+    private static IEnumerable<FateText> SelectFates(ScopedRuns sample)
+    {
+        FateText[] all = FateText.Find(sample.Runs);
+        foreach (FateText nodes in all.Where(fate => IsReported(fate, all) && !WouldMislead(fate, all)))
+        {
+            FateText[] ofKind = Array.FindAll(all, other => other.Key.Kind == nodes.Key.Kind && IsReported(other, all));
+            if (ofKind.Length <= MaxEndings) yield return nodes;
+            else if (nodes == ofKind[0]) yield return nodes.WithoutTimes();
+        }
     }
 
     /// <summary>Whether a group is reported. Findings already cover stuck nodes, and those that diverged after random
@@ -66,7 +73,7 @@ internal static class FateFacts
         {
             Most = " last",
 
-            // Shorter times do not differ in any way that matters.
+            // This size serves only for grading. It has a floor, as shorter times do not differ in any way that matters.
             Size = text.LongestCatchUp is { } seconds
                 ? FormattedValue.Duration(Math.Max(seconds, Stall.ShortestReported.TotalSeconds / CatchUpFactor))
                 : null,

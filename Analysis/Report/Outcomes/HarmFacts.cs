@@ -13,7 +13,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
 {
     private const string Stalled = "the chain was interrupted";
 
-    /// <summary>The worst run's losses are often few, and vary much by chance.</summary>
+    /// <summary>Losses are alike within this factor, as they are often few, and vary much by chance.</summary>
     private const double LossFactor = 2;
 
     private readonly ScenarioResult result = outcomes.Result;
@@ -30,13 +30,11 @@ internal sealed class HarmFacts(Outcomes outcomes)
         .Concat(Fact.Graded(ListStalls().Select(Describe), HarmFindings.SizeFactor))
         .OrderBy(fact => fact.Rank);
 
-    /// <summary>A halt or an overload explains why transactions stay unsealed, but does not say how many.</summary>
+    /// <summary>Counts the transactions that stayed unsealed, where no finding does. That on a halt or an overload explains them, but does not say how many there are.</summary>
     private IEnumerable<Fact> ListUnsealed() => Fact.Graded(
         from sample in result.Samples
         let runs = sample.Runs.Where(run => run.Health?.LongestWaits?.Overdue > 0).ToArray()
-        where runs is not [] && !result.AsksVerdict && !outcomes.Reported.Any(finding =>
-            finding.Rule.Symptom is SymptomKind.UnsealedTransactions
-            && finding.Occurrences.Any(found => result.AsSampled(found.Scope) == sample.Scope))
+        where runs is not [] && !result.AsksVerdict && !HasFindingOnUnsealed(sample.Scope)
         let counts = runs.Select(run => new FormattedValue(run.Health!.LongestWaits!.Value.Overdue, Notation.Count))
         let count = new RunCount(runs.Length, sample.Runs.Count, null)
         select new Fact(sample.Scope, "transactions stayed unsealed",
@@ -50,6 +48,10 @@ internal sealed class HarmFacts(Outcomes outcomes)
         },
         LossFactor);
 
+    private bool HasFindingOnUnsealed(FindingScope scope) => outcomes.Reported.Any(finding =>
+        finding.Rule.Symptom is SymptomKind.UnsealedTransactions
+        && finding.Occurrences.Any(found => result.AsSampled(found.Scope) == scope));
+
     private IEnumerable<Fact> ListFacts(FindingGroup finding) => Fact.Graded(
         finding.Occurrences.GroupBy(found => result.AsSampled(found.Scope))
             .Select(group => Describe(finding, group.Key, [.. group])),
@@ -59,8 +61,14 @@ internal sealed class HarmFacts(Outcomes outcomes)
     {
         FindingRule rule = finding.Rule;
         RunCount count = ProblemRows.Counts(result, occurrences)[scope];
+
+        // A lone occurrence's detail follows in parentheses, unless the rule words its own clause.
         bool hasDetail = occurrences is [{ Detail: not null, Label: null, IsTrendOnly: false }]
             && rule.Clause?.Invoke(occurrences) is null && rule.Severity is not FindingSeverity.Error;
+
+        // A verdict, or an outcome that stops the plan, needs its evidence. Otherwise no count means all runs.
+        bool needsCount =
+            rule.Rank <= OutcomeRank.FailedPlan || (result.AsksVerdict && finding.Code is not LossFindings.Code);
         Fact fact = new(scope, MarkIfLate(rule.Label!), SayAlike)
         {
             Rank = rule.Rank,
@@ -69,15 +77,14 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Size = occurrences.Select(found => rule.Size?.Read(found) ?? found.Size).MaxBy(size => size?.Value),
             Count = count,
             AccompaniesHalt = occurrences.All(found => found.Runs is [_, ..] runs && runs.All(RunStalls.HasHalt)),
-            // A verdict, or an outcome that stops the plan, needs its evidence. Otherwise no count means all runs.
-            Runs = NameRuns(count, countsAll: rule.Rank <= OutcomeRank.FailedPlan || (result.AsksVerdict
-                && finding.Code is not LossFindings.Code)),
+            Runs = NameRuns(count, countsAll: needsCount),
             Cause = rule.Reason?.Invoke(occurrences) ?? AffectedRuns.Because(rule, occurrences) ?? "",
             Sequel = hasDetail ? Sequel.Aside(occurrences[0].Detail!.Text) : rule.Sequel?.Invoke(occurrences),
             Metric = result.Divergence is null ? null : rule.Rate?.Metric,
         };
         return rule.Rate == CountedRate.DivergedRuns ? WithDivergedNodes(fact) : fact;
 
+        // A late finding occurred only after the period that rates count.
         string MarkIfLate(string what) => InLowerCase(finding.IsLate ? LateFindings.Label(what) : what);
 
         RichText SayAlike(Fact[] alike)
@@ -89,7 +96,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
         }
     }
 
-    /// <summary>Sets whose runs all diverge may still differ in how many nodes do.</summary>
+    /// <summary>Adds how many nodes diverged, which may differ even between sets whose runs all diverge.</summary>
     private Fact WithDivergedNodes(Fact fact)
     {
         if (Outcomes.FindArm(result, fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm) return fact;
@@ -104,8 +111,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
         return fact with { Size = nodes, Sequel = Sequel.Aside($"{nodes} {Strings.NodesOf(role.Role)}{mean}") };
     }
 
-    /// <summary>Null unless some rejoins diverged, and the runs' count does not already say how many. A study that has
-    /// the risk per exposed start gives that instead, as it does not depend on the window.</summary>
+    /// <summary>The rate of diverged rejoins, if it is worth reporting: some diverged, and there are more rejoins than runs. Null also if the study reports the risk per exposed start instead, which does not depend on the window.</summary>
     public static CountedRate? FindRejoins(ScenarioResult result, DivergenceArm arm)
     {
         CountedRate rejoins = CountedRate.Of(RateMetrics.Rejoin.Metric.Name)!;
@@ -138,8 +144,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
         (stalls.Stage, stalls.IsPlanned) == (other.Stage, other.IsPlanned)
         && HarmFindings.SizeFactor * stalls.Size.Value >= other.Size.Value;
 
-    /// <summary>A sample's longest stall and longest planned pause, and other stages' stalls that have another cause
-    /// and last half a minute. Those under half as long as the longest are left out.</summary>
+    /// <summary>A sample's stalls to report, the longest first: its longest stall, its longest planned pause, and stalls of half a minute or more that have another cause. Those under half as long as the longest are left out.</summary>
     private IEnumerable<StageStalls> ChooseStalls(ScopedRuns sample)
     {
         StageStalls[] all = [.. StageStalls.Find(sample)];
@@ -148,11 +153,13 @@ internal sealed class HarmFacts(Outcomes outcomes)
         StageStalls[] longest = [.. candidates.DistinctBy(stage => stage.IsPlanned)];
         return candidates.Where(stage => 2 * stage.Size.Value >= candidates[0].Size.Value)
             .Where(stage => longest.Contains(stage) || stage.Size.Value >= RunStall.Minute / 2)
-            .DistinctBy(stage => stage.IsPlanned ? null : (StallCause?)(stage.Longest.Cause?.Cause ?? default));
+            .DistinctBy(CauseUnlessPlanned);
+
+        static StallCause? CauseUnlessPlanned(StageStalls stage) =>
+            stage.IsPlanned ? null : (StallCause?)(stage.Longest.Cause?.Cause ?? default);
     }
 
-    /// <summary>A stall of execution stalls sealing too, which is what clients notice. Runs list it under either
-    /// stage, depending on whether it lasts a minute.</summary>
+    /// <summary>Replaces a stall of execution with the stall of sealing that has the same cause, if any, as that is what clients notice. Runs list it under either stage, depending on whether it lasts a minute.</summary>
     private static StageStalls Downstream(StageStalls stalls, StageStalls[] all) =>
         stalls.Stage is not StalledStage.Execution ? stalls : all.FirstOrDefault(other =>
             other is { Stage: StalledStage.Sealing, Longest.IsHalt: false } && other.IsPlanned == stalls.IsPlanned
@@ -187,10 +194,11 @@ internal sealed class HarmFacts(Outcomes outcomes)
         };
     }
 
-    /// <param name="countsAll">Whether to count the runs also if all of them are affected.</param>
+    /// <summary>For instance <c> in 3 of 10 runs</c>; empty where the count says nothing.</summary>
     private string NameRuns(RunCount count, bool countsAll)
     {
-        if (result.RareCause is null && (count.OfRuns == 1 || (!countsAll && count.Runs == count.OfRuns))) return "";
+        bool isImplied = count.OfRuns == 1 || (!countsAll && count.Runs == count.OfRuns);
+        if (result.RareCause is null && isImplied) return "";
         return Say($" in {(count.IsLowerBound ? "at least " : "")}{count.Runs} of {Strings.Count(count.OfRuns, "run")}")
             .Text;
     }

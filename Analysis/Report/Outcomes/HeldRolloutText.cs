@@ -4,18 +4,18 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says how far the rollouts got that wait for a node which does not return.</summary>
+/// <summary>Detects and words held rollouts: those that wait for a node which does not return.</summary>
 internal static class HeldRolloutText
 {
     public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
         OtherOutcomes.InRuns(result, run => run.HeldRollouts is not []);
 
-    /// <summary>How far the rollout of each image got.</summary>
+    /// <summary>For instance <c>the rollout of v2 stopped at 3 to 5 of 7 nodes</c>, for each image.</summary>
     public static RichText Clause(Occurrence[] occurrences) => Joined(
         from rollout in HeldIn(occurrences)
         group rollout.Restarted by (rollout.Image, rollout.Planned) into same
-        select RichText.Say(
-            $"the rollout of {same.Key.Image} stopped at {Notation.Count.Range(same.Min(), same.Max())}")
+        let restarted = Notation.Count.Range(same.Min(), same.Max())
+        select RichText.Say($"the rollout of {same.Key.Image} stopped at {restarted}")
             + $" of {Count(same.Key.Planned, "node")}", "and");
 
     public static string Reason(Occurrence[] occurrences) => HeldIn(occurrences).All(rollout => rollout.IsOver)

@@ -56,14 +56,17 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             "the return to schedule", " took longest", time => Say($"the return to schedule took {time}"))
         .Select(MarkIfUnfinished).Select(fact => fact with { IsMinor = waits.Finality is not null });
 
-    /// <summary>If no run returned, the time only says how soon the runs ended, and so sets no two apart.</summary>
-    private Fact MarkIfUnfinished(Fact recovery) => result.Samples.First(sample => sample.Scope == recovery.Scope).Runs
-        .All(run => run.Find(Recovery.Time.Name) is { Censoring: Statistics.CensoringKind.AtLeast })
+    /// <summary>Gives the sets in which no run returned to schedule one clause and the worst grade. Their times only say how soon the runs ended.</summary>
+    private Fact MarkIfUnfinished(Fact recovery)
+    {
+        bool isUnfinished = result.Samples.First(sample => sample.Scope == recovery.Scope).Runs
+            .All(run => run.Find(Recovery.Time.Name) is { Censoring: Statistics.CensoringKind.AtLeast });
+        return isUnfinished
             ? recovery with { Grade = 0, Say = _ => "the return to schedule outlasted the run" }
             : recovery with { Grade = recovery.Grade + 1 };
+    }
 
-    /// <summary>The facts on client latency. The median and the tail share a clause if all sets are alike. Otherwise
-    /// each is reported only where it adds something to the other, or to a stall.</summary>
+    /// <summary>Chooses the facts on client latency from the medians, the tails (the longest waits) and any lasting changes. The median and the tail share a clause if all sets are alike. Otherwise each is reported only where it adds something to the other, or to a stall.</summary>
     private IEnumerable<Fact> ListWaits()
     {
         if (waits.Median is not { DisplayName: var latencyName } median) return [];
@@ -85,6 +88,8 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             return [.. medians, .. finality, .. tails.Where(tail => !tail.IsTypical)];
         if (!isTailShared) return [.. tails is [] && !HasStalls ? medians : tails, .. finality];
         if (DifferInSize(medians) || medians is []) return tails;
+
+        // All sets are alike in both the median and the tail.
         return [.. finality, .. ListSlow(), .. tails.Select(tail =>
             tail with { Say = alike => Say($"{tail.Say(alike)} (median: {Fact.Typical(medians)})") })];
     }
@@ -114,22 +119,26 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             Size = size,
             Metric = NameMetric(size),
             IsTypical = isTypical,
-            Cause = isTypical || HasStall(sample.Scope) || !waits.HasLongest ? ""
-                : CauseText.InGeneral(waits.FindBlocker(sample)) ?? "",
+            Cause = isTypical ? "" : ExplainTail(sample),
         },
         HarmFindings.SizeFactor, slack: waits.HasLongest ? OneTimeout : 0)];
+
+    /// <summary>Why a long wait occurred; empty if a stall already explains it, or the cause is unknown.</summary>
+    private string ExplainTail(ScopedRuns sample) =>
+        HasStall(sample.Scope) || !waits.HasLongest ? "" : CauseText.InGeneral(waits.FindBlocker(sample)) ?? "";
 
     /// <summary>A tail that is close to a short median is healthy, and must not sound like a harm.</summary>
     private bool IsTypical(ScopedRuns sample, FormattedValue tail) =>
         tail.Censoring is Statistics.CensoringKind.None && tail.Value < TransactionTimes.Horizon.TotalSeconds
         && tail.Value < RunDelays.TypicalTail * ClientWaits.ReadTypical(sample, waits.Median)?.Median.Value;
 
-    private string NameMetric(FormattedValue tail) => waits.HasLongest
-        && tail.Value > TransactionTimes.Horizon.TotalSeconds
-        ? TransactionHarm.Slow.Name
-        : waits.Tail!.Name;
+    /// <summary>The metric that would judge a tail: the count of slow transactions if there are any, else the p99.</summary>
+    private string NameMetric(FormattedValue tail) =>
+        waits.HasLongest && tail.Value > TransactionTimes.Horizon.TotalSeconds
+            ? TransactionHarm.Slow.Name
+            : waits.Tail!.Name;
 
-    /// <summary>Of two sets whose longest waits are alike, one may still keep more clients waiting.</summary>
+    /// <summary>The counts of slow transactions, if they differ. They may, even if the longest waits are alike.</summary>
     private Fact[] ListSlow()
     {
         Fact[] slow = [.. Fact.Graded(
@@ -160,7 +169,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         { Size = share, Metric = FinalizedChain.LostViews.Name },
         CountFactor);
 
-    /// <summary>A node's timeout need not fail its view, but shows how little slack is left.</summary>
+    /// <summary>The shares of views with a local timeout, if they differ. A timeout need not fail its view, but shows how little slack is left.</summary>
     private Fact[] ListTimeouts()
     {
         Fact[] timeouts = [.. Fact.Graded(
@@ -182,6 +191,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             ? new FormattedValue(perThousand.Value / 1000, Notation.WholePercent, perThousand.Censoring)
             : null;
 
+    /// <summary>Says for each sample that the next epoch started, and how far an epoch's end missed its target.</summary>
     private IEnumerable<Fact> ListSwitchovers()
     {
         TypicalTime[] ends = progress.EpochEnds;

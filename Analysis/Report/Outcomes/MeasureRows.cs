@@ -22,7 +22,7 @@ internal sealed class MeasureRows(ScenarioResult result)
 
     private IEnumerable<Measurement> Runs => result.Samples.SelectMany(sample => sample.Runs);
 
-    /// <summary>Beside Results, and in a table of many sets, a row in which nothing happened is left out.</summary>
+    /// <summary>The rows. With a verdict, only harms get one. Then, and in a table of many sets, a row in which nothing happened is left out.</summary>
     public IEnumerable<OutcomeRow> List()
     {
         bool keepsEmpty = !result.AsksVerdict && result.Samples.Count <= OutcomeTable.MaxColumns;
@@ -45,21 +45,26 @@ internal sealed class MeasureRows(ScenarioResult result)
 
     private IEnumerable<OutcomeRow> ListStalls()
     {
+        // Only a run without execution and sealing stores FinalizedBlocks.
         bool hasPipeline = Runs.Any(run => run.FinalizedBlocks is null);
         foreach (StalledStage stage in StageStalls.Stages)
         {
             if (hasPipeline || stage is StalledStage.Finalization)
                 yield return MakeRow($"Longest stall of {Strings.NameOf(stage)}", stage, isPlanned: false);
-            if (stalls.Contains((stage, true)))
+            if (stalls.Contains((stage, IsPlanned: true)))
                 yield return MakeRow($"Planned pause of {Strings.NameOf(stage)}", stage, isPlanned: true);
         }
     }
 
     private OutcomeRow MakeRow(string label, StalledStage stage, bool isPlanned) => new(label,
-        stalls[(stage, isPlanned)].ToDictionary(each => each.Sample.Scope, each => OutcomeCell.Of(each.Size,
-            each.Longest.Run.Key, StageStalls.NameEvent(stage, isPlanned),
-            each.Count.Share < 1 ? Invariant($" ({each.Count.Runs} of {each.Count.OfRuns})") : "")),
+        stalls[(stage, isPlanned)].ToDictionary(each => each.Sample.Scope, MakeStallCell),
         scope => DescribeAbsence(scope, stage, isPlanned));
+
+    private static OutcomeCell MakeStallCell(StageStalls each)
+    {
+        string runs = each.Count.Share < 1 ? Invariant($" ({each.Count.Runs} of {each.Count.OfRuns})") : "";
+        return OutcomeCell.Of(each.Size, each.Longest.Run.Key, StageStalls.NameEvent(each.Stage, each.IsPlanned), runs);
+    }
 
     /// <summary>The cell of a stage without a recorded stall. A short stall is recorded under only one stage, although
     /// it may have stopped others.</summary>
@@ -95,17 +100,20 @@ internal sealed class MeasureRows(ScenarioResult result)
         yield return CountRow("Lost transactions", LostEvent, run => run.Health!.Fates!.Lost);
     }
 
-    /// <summary>Compression shortens the outages in which clients send transactions, so a count is then a bound.
-    /// </summary>
-    private OutcomeRow CountRow(string label, string eventName, Func<Measurement, double?> count) => new(label,
-        (from sample in result.Samples
-         let worst = sample.Runs.Where(HasFates).MaxBy(count)
-         where worst is not null && count(worst) > 0
-         let size = new FormattedValue(count(worst)!.Value, Notation.Count,
-             worst.Clock is null ? CensoringKind.None : CensoringKind.AtLeast)
-         select (sample.Scope, OutcomeCell.Of(size, worst.Key, eventName))).ToDictionary(),
-        scope => HoldsInAll(scope, run => HasFates(run) && run.Clock is null && count(run) is not null) ? "0"
-            : OutcomeRows.Unknown);
+    /// <summary>A row with the worst run's count of some transactions. A run with a <c>Clock</c> is time-compressed. That shortens the outages in which clients send transactions, so its count is a lower bound.</summary>
+    private OutcomeRow CountRow(string label, string eventName, Func<Measurement, double?> count)
+    {
+        var cells =
+            from sample in result.Samples
+            let worst = sample.Runs.Where(HasFates).MaxBy(count)
+            where worst is not null && count(worst) > 0
+            let censoring = worst.Clock is null ? CensoringKind.None : CensoringKind.AtLeast
+            let size = new FormattedValue(count(worst)!.Value, Notation.Count, censoring)
+            select (sample.Scope, OutcomeCell.Of(size, worst.Key, eventName));
+        return new(label, cells.ToDictionary(), scope => HoldsInAll(scope, HasExactCount) ? "0" : OutcomeRows.Unknown);
+
+        bool HasExactCount(Measurement run) => HasFates(run) && run.Clock is null && count(run) is not null;
+    }
 
     private static bool HasFates(Measurement run) => run is { Health.Fates.Submitted: > 0, ForkedSince: null };
 
@@ -136,11 +144,13 @@ internal sealed class MeasureRows(ScenarioResult result)
         yield return MakeRow("Recovery from the burst", plan.BurstRecoveries);
     }
 
-    private static FormattedValue? ReadLag(ScopedRuns sample) =>
-        sample.Runs.Select(run => run.Clock is null ? run.Find(PipelineMetrics.SealingLagMax.Name) : null)
-            .MaxBy(lag => lag?.Value) is { } worst
-            ? new FormattedValue(worst.Value, Notation.Count, worst.Censoring)
-            : null;
+    /// <summary>The largest sealing lag of the runs without time compression, in blocks.</summary>
+    private static FormattedValue? ReadLag(ScopedRuns sample)
+    {
+        var worst = sample.Runs.Where(run => run.Clock is null)
+            .Select(run => run.Find(PipelineMetrics.SealingLagMax.Name)).MaxBy(lag => lag?.Value);
+        return worst is { } blocks ? new FormattedValue(blocks.Value, Notation.Count, blocks.Censoring) : null;
+    }
 
     private OutcomeRow MakeRow(MetricDefinition latency) =>
         MakeRow(Capitalized(latency.DisplayName), sample => ClientWaits.ReadTypical(sample, latency)?.Median);

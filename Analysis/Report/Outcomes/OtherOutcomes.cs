@@ -6,7 +6,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The outcomes that are no findings. They have no code in result.json, and change no exit code.</summary>
+/// <summary>The rules for outcomes that the Answer and "What happened" report like findings, but that have no code in result.json and change no exit code.</summary>
 internal static class OtherOutcomes
 {
     public static readonly FindingRule HeldRollout = Rule("A rollout did not finish", HeldRolloutText.Detect) with
@@ -53,7 +53,7 @@ internal static class OtherOutcomes
         select new Occurrence(sample.Scope, new(runs.Length, sample.Runs.Count)) { Runs = runs };
 
     private static FindingRule Rule(string label, Func<ScenarioResult, IEnumerable<Occurrence>> detect) =>
-        new("", label, FindingSeverity.Warning, detect, text => text.InRuns(label), "");
+        new(code: "", label, FindingSeverity.Warning, detect, text => text.InRuns(label), "");
 
     /// <summary>Whether the next epoch did not start. Epoch fallback mode and halts are excluded, as findings report
     /// them.</summary>

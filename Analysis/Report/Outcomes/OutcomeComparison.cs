@@ -3,8 +3,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Sorts the facts of a result into those that all sets and conditions share, and those that differ.
-/// </summary>
+/// <summary>Sorts the facts of a result into those that all sets and conditions share, and those that differ. A fact with a rank is a harm, and a fatal harm is a fork, a halt or a divergence.</summary>
 internal sealed class OutcomeComparison
 {
     /// <summary>Compares all facts, for a file that asks for no verdict.</summary>
@@ -25,18 +24,22 @@ internal sealed class OutcomeComparison
         bool areAllSevere = Scopes.All(scope => facts.Any(fact => fact.Scope == scope && fact.IsFatal));
 
         // A harm that differs is the answer. The table has the values of what all sets share.
-        Fact? harm = outcomes.Result.AsksVerdict || differing is not [{ Rank: not null }, ..] ? null : differing[0];
-        QuickReturns = differing is [{ IsQuickReturn: false }, ..]
+        bool startsWithHarm = differing is [{ Rank: not null }, ..];
+        Fact? harm = startsWithHarm && !outcomes.Result.AsksVerdict ? differing[0] : null;
+        bool hidesSlight = areAllSevere || harm is { IsFatal: true };
+
+        bool somethingGraverDiffers = differing is [{ IsQuickReturn: false }, ..];
+        bool setsReturnsAside = somethingGraverDiffers
             && facts.Where(fact => fact.IsRequested || fact.Rank is OutcomeRank.LostNodes)
-                .All(fate => fate.IsQuickReturn)
-                ? Array.FindAll(facts, fact => fact.IsQuickReturn)
-                : [];
+                .All(fate => fate.IsQuickReturn);
+        QuickReturns = setsReturnsAside ? Array.FindAll(facts, fact => fact.IsQuickReturn) : [];
         Common =
         [
             .. from alike in byIsCommon[true]
+               let isPlainValue = alike[0] is { Rank: null, IsRequested: false, Size: not null }
                where !alike[0].IsMinor && !QuickReturns.Contains(alike[0])
-               where !((areAllSevere || harm is { IsFatal: true }) && IsSlight(alike))
-               where harm is null || alike[0] is not { Rank: null, IsRequested: false, Size: not null }
+               where !(hidesSlight && IsSlight(alike))
+               where harm is null || !isPlainValue
                orderby alike[0].IsTypical
                select harm is null || !IsSlight(alike) ? alike : [.. alike.Select(fact => fact with { Cause = "" })],
         ];
@@ -65,7 +68,7 @@ internal sealed class OutcomeComparison
         .Where(fact => Scopes.Any(other => other.Set != fact.Scope.Set))
         .Select(fact => fact.Metric).FirstOrDefault(metric => metric is not null);
 
-    /// <summary>Whether alike facts would only distract from a fatal one.</summary>
+    /// <summary>Whether alike facts would only distract from a fatal one: they are no harm and were not asked for, or are stalls of under a minute.</summary>
     public static bool IsSlight(params Fact[] alike) => alike[0] is { Rank: null, IsRequested: false }
         || (alike[0].Rank is OutcomeRank.Stall && alike.All(stall => stall.Size!.Value < RunStall.Minute));
 
@@ -83,6 +86,8 @@ internal sealed class OutcomeComparison
             .. harms, .. measures.ListMeasures(), .. FateFacts.List(outcomes.Result),
             .. steps.Select(step => step with { IsStep = true }),
         ];
+
+        // Minor measures go last.
         return [.. all.OrderBy(fact => fact is { IsMinor: true, IsStep: false })];
     }
 }

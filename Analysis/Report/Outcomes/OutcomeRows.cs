@@ -6,12 +6,12 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A cell of "What happened".</summary>
-/// <param name="Severity">It orders the cells of one row.</param>
+/// <summary>A cell of the report's table "What happened".</summary>
+/// <param name="Severity">Orders the cells of one row: the larger, the worse.</param>
 internal sealed record OutcomeCell(KeyCell Cell, double Severity, bool IsLowerBound)
 {
     /// <param name="run">The run that has this size; null for a typical value.</param>
-    /// <param name="opens">Its <see cref="KeyCell.Event"/>.</param>
+    /// <param name="opens">What the cell counts in that run; see <see cref="KeyCell.Event"/>.</param>
     public static OutcomeCell Of(FormattedValue size, RunKey? run = null, string? opens = null, string remark = "")
     {
         if (size.Never is not null) return new(new KeyCell("never"), double.MaxValue, IsLowerBound: false);
@@ -21,7 +21,7 @@ internal sealed record OutcomeCell(KeyCell Cell, double Severity, bool IsLowerBo
 }
 
 /// <summary>A row of "What happened", with a cell for each set and condition that has its outcome.</summary>
-/// <param name="Otherwise">The text of any other cell.</param>
+/// <param name="Otherwise">The text for a set and condition that has no cell.</param>
 internal sealed record OutcomeRow(
     string Label, IReadOnlyDictionary<FindingScope, OutcomeCell> Cells, Func<FindingScope, string> Otherwise)
 {
@@ -38,7 +38,7 @@ internal sealed class OutcomeRows(Outcomes outcomes)
 
     private readonly ScenarioResult result = outcomes.Result;
 
-    /// <summary>The runs of each set and condition that has an outcome, with those that have no measurement.</summary>
+    /// <summary>The number of runs in each set and condition, as each of its findings counted them. That includes runs without a measurement.</summary>
     private ILookup<FindingScope, int> Totals => field ??= outcomes.All.Where(finding => finding.CountsRuns)
         .SelectMany(outcome => outcome.Occurrences)
         .ToLookup(occurrence => result.AsSampled(occurrence.Scope), occurrence => occurrence.Evidence.OfRuns!.Value);
@@ -53,19 +53,23 @@ internal sealed class OutcomeRows(Outcomes outcomes)
 
     private IEnumerable<OutcomeRow> OfOutcome(FindingGroup outcome)
     {
-        IEnumerable<OutcomeRow> counts = ProblemRows.List(result, outcome).Select(row =>
-            new OutcomeRow(row.Label, row.Counts.ToDictionary(count => count.Key, count => CellOf(row, count.Value)),
-                scope => CanShow(outcome, scope) ? Invariant($"0 of {JudgedRuns(outcome, scope)}") : Unknown)
-            { IsPart = row.IsPart });
+        IEnumerable<OutcomeRow> counts = ProblemRows.List(result, outcome).Select(MakeCountRow);
 
         if (outcome.Rule.Rate == CountedRate.DivergedRuns && !outcome.IsLate) counts = counts.Concat(ListRejoins());
 
-        // The fixed rows count the refused and the lost transactions.
+        // MeasureRows already counts the refused and the lost transactions.
         if (outcome.Rule.Size is not { } size || outcome.Code is LossFindings.Code) return counts;
         var sizes = outcome.Occurrences.Where(found => size.Read(found) is not null)
             .GroupBy(found => result.AsSampled(found.Scope), found => size.Read(found)!)
             .ToDictionary(group => group.Key, group => OutcomeCell.Of(FormattedValue.Largest(group)));
         return sizes.Count == 0 ? counts : counts.Append(new(size.Row, sizes, _ => "-") { IsPart = true });
+
+        OutcomeRow MakeCountRow(ProblemRow row) =>
+            new(row.Label, row.Counts.ToDictionary(count => count.Key, count => CellOf(row, count.Value)), SayNoRun)
+            { IsPart = row.IsPart };
+
+        string SayNoRun(FindingScope scope) =>
+            CanShow(outcome, scope) ? Invariant($"0 of {JudgedRuns(outcome, scope)}") : Unknown;
     }
 
     /// <summary>The row of diverged rejoins. There is none if the scenario asks for a verdict, as Results then has
@@ -99,10 +103,11 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     private IReadOnlyList<Measurement> RunsOf(FindingScope scope) =>
         result.SamplesOf(scope.Set!).FirstOrDefault(sample => sample.Scope == scope)?.Runs ?? [];
 
-    /// <summary>A run that violated an invariant has no other result.</summary>
+    /// <summary>Whether the scope's runs would have shown the outcome. One that violated an invariant shows no other.</summary>
     private bool CanShow(FindingGroup outcome, FindingScope scope) =>
         JudgedRuns(outcome, scope) > 0 && RunsOf(scope).All(outcome.Rule.CanShow);
 
+    /// <summary>The runs that could have an outcome. For an error or a halt, runs without a measurement count too.</summary>
     private int JudgedRuns(FindingGroup outcome, FindingScope scope) =>
         outcome is { Severity: FindingSeverity.Error } or { Rule.Rank: OutcomeRank.Halt }
             ? Totals[scope].Append(RunsOf(scope).Count).Max()

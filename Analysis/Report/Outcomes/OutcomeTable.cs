@@ -27,14 +27,17 @@ internal sealed class OutcomeTable(Outcomes outcomes)
     private bool ShowsWorstConditions =>
         Scopes.Length > MaxColumns && Sets.Length is > 2 and <= MaxColumns && result.RareCause is null;
 
-    /// <summary>Null if there are neither findings nor runs.</summary>
+    /// <summary>The table; null if there are neither findings nor runs.</summary>
     public KeyTable? Table()
     {
-        string[] sentences = [.. outcomes.All.Where(finding => !finding.CountsRuns && finding.Code.Length > 0)
-            .Select(finding => $"{finding.Text} [{finding.Code}]")
-            .Concat(outcomes.All.Where(finding => finding.CountsRuns && !OutcomeRows.HasRow(finding))
-                .Select(
-                    finding => $"{finding.Rule.Label} for a minute or more, which is a symptom. [{finding.Code}]"))];
+        // A finding without a row of counts gets a sentence below the table.
+        IEnumerable<FindingGroup> uncounted = outcomes.All.Where(found => !found.CountsRuns && found.Code.Length > 0);
+        IEnumerable<FindingGroup> stalls = outcomes.All.Where(found => found.CountsRuns && !OutcomeRows.HasRow(found));
+        string[] sentences =
+        [
+            .. uncounted.Select(finding => $"{finding.Text} [{finding.Code}]"),
+            .. stalls.Select(stall => $"{stall.Rule.Label} for a minute or more, which is a symptom. [{stall.Code}]"),
+        ];
         if (rows.Length + sentences.Length + result.Samples.Count == 0) return null;
         KeyTable table = Cells() with { Title = Name, Sentences = sentences, Notes = [.. Notes().Distinct()] };
         bool isHealthy = rows is [] && result.Runs > 0
@@ -55,9 +58,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         KeyRow[] labels = [.. rows.Select(row => new KeyRow(row.Label) { IsPart = row.IsPart })];
 
         if (rows is []) return new("", [], [], []);
-        string caption = result.Samples.Select(sample => sample.Runs.Count).Distinct().ToArray() is [var size]
-            ? Count(size, "run") + (result.Control is not null ? " each" : result.Sets.Count > 1 ? " per set" : "")
-            : "by set";
+        string caption = DescribeRunCount();
         if (FindLevel(result.Sets[0]) is { } level) caption += $", by {LevelNames.NameFactor(level)}";
         else if (result.Curve is not null) caption += levels.Axis;
         if (ShowsWorstConditions)
@@ -76,6 +77,13 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         return columns.Length > MaxColumns ? Transpose(table, scopes) : table;
     }
 
+    private string DescribeRunCount()
+    {
+        if (result.Samples.Select(sample => sample.Runs.Count).Distinct().ToArray() is not [var size]) return "by set";
+        if (result.Control is not null) return Count(size, "run") + " each";
+        return Count(size, "run") + (result.Sets.Count > 1 ? " per set" : "");
+    }
+
     private KeyTable Transpose(KeyTable table, FindingScope[] scopes) => table with
     {
         Rows = [.. table.Columns.Zip(scopes, RowOf)],
@@ -83,7 +91,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
             (row.IsPart ? "… " : "") + row.Label, [.. table.Columns.Select(column => column.Cells[i])]))],
     };
 
-    /// <summary>Sets with several factors are grouped by the first, which keeps their labels short.</summary>
+    /// <summary>A column's heading as a row's label. Sets with over two factors are grouped by the first, which keeps their labels short.</summary>
     private KeyRow RowOf(KeyColumn column, FindingScope scope) =>
         column.Group is "" && result is { Sets.Count: > 1, Curve: null }
         && SweepLabels.PartsOf(result, scope.Set!) is { Length: > 2 } parts
@@ -107,16 +115,19 @@ internal sealed class OutcomeTable(Outcomes outcomes)
             worst.Set is ControlText.Set ? [.. cells.Select(cell => cell with { Run = null })] : cells);
     }
 
-    private string NameOf(string? set) => result.Sets.Count == 1 ? ""
-        : result.Control is { } control ? ControlText.Heading(control, set)
-        : FindLevel(set!) is { } level ? SweepLabels.Brief(level)
-        : result.Curve is null ? SweepLabels.InFull(result, set!) : levels.Name(set!);
+    private string NameOf(string? set)
+    {
+        if (result.Sets.Count == 1) return "";
+        if (result.Control is { } control) return ControlText.Heading(control, set);
+        if (FindLevel(set!) is { } level) return SweepLabels.Brief(level);
+        return result.Curve is null ? SweepLabels.InFull(result, set!) : levels.Name(set!);
+    }
 
-    /// <summary>Without a verdict, no set is chosen by its name. So the sets of a sweep go by their values, as in the
-    /// Answer. Null for any other set.</summary>
+    /// <summary>The level that names a set of a sweep, as in the Answer. Null for other sets, and with a verdict, which chooses sets by name.</summary>
     private FactorLevel? FindLevel(string set) =>
         result.AsksVerdict || result.Sets.Count == 1 ? null : new LevelNames(result).LevelOf(set);
 
+    /// <summary>Whether the set overrides the condition, so that its runs do not test it.</summary>
     private bool IsUntested(FindingScope scope) => result.IsCancelled(scope.Set!, scope.Condition ?? "");
 
     private string Heading(FindingScope scope)
@@ -125,6 +136,8 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         if (IsUntested(scope)) return $"{scope.Condition} ({ContrastText.NotTested})";
         if (Scopes.Length == 1 && result.Samples.Count <= 1 && scope.Condition is null) return "";
         string name = BugTable.Heading(result, scope.Condition ?? result.Conditions[0]);
+
+        // A combination of model variants may have a name of its own.
         return result.Sensitivity?.Combined.FirstOrDefault(variant => string.Join(',', variant.Variants) == name)?.Name
             ?? name.Replace(",", " with ");
     }
@@ -140,9 +153,8 @@ internal sealed class OutcomeTable(Outcomes outcomes)
             yield return "≥ Lower bound: the run, a halt or time compression hides the rest, or kinds may overlap.";
         foreach (string remark in outcomes.All.Where(finding => finding.CountsRuns).SelectMany(Remarks))
             yield return remark;
-        if (outcomes.All.Where(finding => finding.Fails).Select(finding => finding.Code)
-            .Distinct().ToArray() is [_, ..] codes)
-            yield return $"The scenario fails because of: {string.Join(", ", codes)}.";
+        string[] codes = [.. outcomes.All.Where(finding => finding.Fails).Select(finding => finding.Code).Distinct()];
+        if (codes is not []) yield return $"The scenario fails because of: {string.Join(", ", codes)}.";
         if (result.Status > result.SelectedStatus)
             yield return "The exit code ignores the cached runs that this command did not select.";
     }
@@ -159,6 +171,8 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         if (rows is [] || omitted is []) return null;
         HashSet<string?> affected =
             [.. Sets.Select(set => set.Key), .. result.OverriddenConditions.Select(cancelled => cancelled.Set)];
+
+        // A set is clean if it has no column under any condition. Only such sets are named.
         ILookup<bool, string> isClean = omitted.GroupBy(scope => scope.Set!)
             .ToLookup(set => !affected.Contains(set.Key), set => NameOf(set.Key));
         List<string> names = [.. isClean[true]];

@@ -11,11 +11,13 @@ internal sealed class Outcomes
     /// <param name="result">The result, with the labels of its arms.</param>
     public Outcomes(ScenarioResult result, IEnumerable<FindingGroup> findings)
     {
-        IEnumerable<FindingGroup> all = findings.Concat(FindingCatalogue.Detect(OtherOutcomes.All, result, false));
+        IEnumerable<FindingGroup> all =
+            findings.Concat(FindingCatalogue.Detect(OtherOutcomes.All, result, isShort: false));
         (Result, FindingGroup[] scoped) = ProblemScopes.Group(result, all);
         All = Sort(scoped);
     }
 
+    /// <summary>Merges a set's outcomes with those of its control.</summary>
     private Outcomes(Outcomes withFaults, Outcomes control)
     {
         (ScenarioResult set, ScenarioResult other) = (withFaults.Result, control.Result);
@@ -48,7 +50,7 @@ internal sealed class Outcomes
     /// <summary>Errors, then outcomes from the gravest, and then the other findings.</summary>
     public IReadOnlyList<FindingGroup> All { get; }
 
-    /// <summary>The outcomes that no other one explains, each with only those occurrences.</summary>
+    /// <summary>The harms, without the occurrences that another outcome explains.</summary>
     public IReadOnlyList<FindingGroup> Reported => field ??=
     [
         .. from outcome in All
@@ -90,7 +92,7 @@ internal sealed class Outcomes
         return !isAffected && rules.All(rule => sample.Runs.All(run => IsKnownAbsent(run, rule)));
     }
 
-    /// <summary>The rates of a set and condition. A grid's sets are called by the names of their arms.</summary>
+    /// <summary>The divergence rates of a set and condition; null for none. A grid's sets go by their arms' names.</summary>
     public static DivergenceArm? FindArm(ScenarioResult result, FindingScope scope) =>
         PrintedRates.ArmOf(result, scope.Set!, scope.Condition ?? result.Conditions[0])
         ?? result.Divergence?.Arms.FirstOrDefault(arm => arm.Name == scope.Set);
@@ -108,9 +110,14 @@ internal sealed class Outcomes
         (rule.IsAtStake is { } isAtStake && Result.Samples.Any(sample => sample.Runs.Any(isAtStake)))
         || (rule.Code is "fork" && Result.HasByzantineNodes);
 
-    private static FindingGroup[] Sort(FindingGroup[] findings) => [.. ProblemRows.InOrder(findings).OrderBy(finding =>
-        (finding.Severity is not FindingSeverity.Error, finding.Rule.Rank is null,
-            finding.Rule.Rank, finding.Rule.Rate is null))];
+    private static FindingGroup[] Sort(FindingGroup[] findings) =>
+    [
+        .. ProblemRows.InOrder(findings)
+            .OrderByDescending(finding => finding.Severity is FindingSeverity.Error)
+            .ThenByDescending(finding => finding.Rule.Rank is not null)
+            .ThenBy(finding => finding.Rule.Rank)
+            .ThenByDescending(finding => finding.Rule.Rate is not null),
+    ];
 
     /// <summary>Whether a run is known not to have an outcome. Its story may show a symptom that its set does not
     /// count, because other runs make up for it.</summary>

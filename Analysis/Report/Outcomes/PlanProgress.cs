@@ -14,11 +14,11 @@ internal sealed class PlanProgress(ScenarioResult result)
     private static readonly double MinRecovery = Recovery.Time.Criterion.Margin.Width;
 
     /// <summary>When the upgrade activated, where it did in all runs.</summary>
-    public TypicalTime[] Activations => Read(Activates, "", run =>
+    public TypicalTime[] Activations => Read(Activates, metric: "", run =>
         RunClock.RealTime(run, run.Upgrade!.Changes[^1].PassedAt!.Value).TotalSeconds);
 
     /// <summary>From the start of the first rollout to the end of the last, where all finished.</summary>
-    public TypicalTime[] RolloutLengths => Read(FinishesRollouts, "", run =>
+    public TypicalTime[] RolloutLengths => Read(FinishesRollouts, metric: "", run =>
         (RunClock.RealTime(run, ListRollouts(run).Max(rollout => rollout.Until))
             - RunClock.RealTime(run, ListRollouts(run).Min(rollout => rollout.From))).TotalSeconds);
 
@@ -26,15 +26,21 @@ internal sealed class PlanProgress(ScenarioResult result)
     public TypicalTime[] EpochEnds =>
         Read((_, run) => HasRealTimes(run) && EndsEpoch(run), Metrics.EpochEnds.Error.Name);
 
-    /// <summary>How long it took to return to the schedule, if some set is seen to.</summary>
-    public TypicalTime[] ScheduleRecoveries => Read((_, run) => HasRealTimes(run), Recovery.Time.Name) is var times
-        && times.Any(time => time.Median.Censoring is CensoringKind.None && time.Median.Value > MinRecovery)
-            ? times : [];
+    /// <summary>How long it took to return to the epoch's schedule; empty unless some set clearly had to, and did.</summary>
+    public TypicalTime[] ScheduleRecoveries
+    {
+        get
+        {
+            TypicalTime[] times = Read((_, run) => HasRealTimes(run), Recovery.Time.Name);
+            return times.Any(time => time.Median.Censoring is CensoringKind.None && time.Median.Value > MinRecovery)
+                ? times : [];
+        }
+    }
 
     /// <summary>How long the backlog of a burst outlasted it.</summary>
     public TypicalTime[] BurstRecoveries => Read((_, run) => HasRealTimes(run), LoadObserver.RecoveryTime.Name);
 
-    /// <summary>The switchovers of a run. One that precedes a rollout says nothing about the new software.</summary>
+    /// <summary>Counts a run's epoch switchovers. Those before a rollout are left out: they do not test the new software.</summary>
     public static int CountSwitchovers(Measurement run) =>
         ListRollouts(run).FirstOrDefault() is { } rollout && run.Divergence is { } upgrade
             ? upgrade.Switchovers.Count(time => time > rollout.From)
@@ -44,6 +50,7 @@ internal sealed class PlanProgress(ScenarioResult result)
     public static bool EndsInRollout(Measurement run) => run.ForkedSince is null && !RunStalls.HasHalt(run)
         && ListRollouts(run).Any(rollout => rollout.Until > run.Periods!.End) && !IsHeldUp(run);
 
+    /// <summary>The median of a metric, or of a computed value, for each sample whose runs are all eligible.</summary>
     private TypicalTime[] Read(
         Func<ScopedRuns, Measurement, bool> applies, string metric,
         Func<Measurement, CensoredValue?>? valueOf = null) =>
@@ -52,11 +59,12 @@ internal sealed class PlanProgress(ScenarioResult result)
             .Select(sample => TypicalTime.Read(sample, metric, valueOf)).OfType<TypicalTime>(),
     ];
 
-    /// <summary>A run that lasts whole epochs has no switchover after its last.</summary>
+    /// <summary>Whether a run saw an epoch end. One that lasts whole epochs has no switchover after its last.</summary>
     private static bool EndsEpoch(Measurement run) =>
         run[EpochMetrics.Switchovers.Name] > 0
             || run.Find(Metrics.EpochEnds.Error.Name) is { Censoring: CensoringKind.None };
 
+    /// <summary>Whether a run has no time compression, fork or halt.</summary>
     private static bool HasRealTimes(Measurement run) => run.Clock is null && !ClientWaits.HasStopped(run);
 
     private static IEnumerable<Disturbance> ListRollouts(Measurement run) =>
@@ -70,7 +78,7 @@ internal sealed class PlanProgress(ScenarioResult result)
             problem.Kind is ProblemKind.NodesDueBack
             && (problem.Set, problem.Condition) == (sample.Scope.Set, sample.Scope.Condition));
 
-    /// <summary>If nodes switch at their own times, the rules change without an activation.</summary>
+    /// <summary>Whether all changes of a run's upgrade passed an agreed height. If nodes switch at their own times, the network's majority is the reference, and there is no activation.</summary>
     private bool Activates(ScopedRuns sample, Measurement run) =>
         run.Upgrade?.Changes is [_, ..] changes && changes.All(change => change.PassedAt is not null)
         && Outcomes.FindArm(result, sample.Scope) is { HasNetworkReference: false };

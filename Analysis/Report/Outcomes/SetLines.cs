@@ -5,7 +5,8 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Words the outcomes that differ between sets: an opening sentence on the most severe difference, and then a
 /// line for each set and condition. It remembers what it has written, so that later lines do not repeat it.</summary>
-/// <param name="absences">Null to give a line only to the sets that have something to tell.</param>
+/// <remarks>A scope is one set under one condition. A fact with a rank is a harm, and a fatal harm is a fork, a halt or a divergence.</remarks>
+/// <param name="absences">Words the harms that a set lacks. Null after a verdict, where only sets with facts get a line.</param>
 internal sealed class SetLines(OutcomeComparison comparison, Places places, AbsentHarms? absences)
 {
     /// <summary>The maximum number of lesser harms and measures in one line.</summary>
@@ -33,6 +34,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     /// <summary>The sets whose lines are written even beyond <see cref="MaxLines"/>.</summary>
     public IReadOnlyList<string> Recommended { get; init; } = [];
 
+    /// <summary>Whether any clause written so far is about a stall.</summary>
     public bool HasReportedStall { get; private set; }
 
     /// <summary>Some alike facts as one clause.</summary>
@@ -63,6 +65,8 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         bool isComplete = leading.DistinctBy(fact => fact.Likeness).Count() == 1
             || leading.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause, fact.Sequel)).Count() == 1;
         RichText opening = isComplete ? DescribeFacts(leading, Locate(leading)) : WriteOpening(leading);
+
+        // Within each scope, the facts keep the order of their topics.
         Fact[] main = [.. comparison.Differing.GroupBy(fact => fact.Topic).SelectMany(same => same)
             .GroupBy(fact => fact.Scope).SelectMany(SelectFacts)];
         ILookup<FindingScope, Fact> facts = main.Where(fact => !SeemsWorst(fact, main))
@@ -72,8 +76,8 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
             [.. Group(facts).Where(line => facts.Contains(line[0]) || Denial(line[0]) is not null)];
         List<FindingScope>[] chosen = [.. all.Intersect(Choose(all, facts))];
         List<RichText> lines = [Capitalized(opening) + ".", .. chosen.Select(line => WriteLine(line, facts))];
-        if (all.Except(chosen).Sum(line => line.Count) is > 0 and var others)
-            lines.Add($"and {Strings.Count(others, "more case")}, under {OutcomeTable.Name}");
+        int others = all.Except(chosen).Sum(line => line.Count);
+        if (others > 0) lines.Add($"and {Strings.Count(others, "more case")}, under {OutcomeTable.Name}");
         return RichText.Join($"\n{AnswerLines.Indent}", lines);
     }
 
@@ -95,8 +99,11 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         int room = areImplied ? 0 : MaxDetails - facts.Count(fact => fact.Rank >= OutcomeRank.Stall);
         Fact[] measures = [.. facts.Where(fact => fact.IsMeasure).Where((fact, i) => i < room || fact.IsSteady)];
         Fact? explained = facts.FirstOrDefault(fact => fact is { Rank: OutcomeRank.Stall, Cause: not "" });
-        return facts.Where(fact => fact.IsMeasure ? measures.Contains(fact) : !(fact.IsStep && isOutweighed))
-            .Select(fact => fact.Rank is OutcomeRank.Stall && fact != explained ? fact with { Cause = "" } : fact);
+        var kept = facts.Where(fact => fact.IsMeasure ? measures.Contains(fact) : !(fact.IsStep && isOutweighed));
+
+        // Only one stall keeps its cause.
+        return kept.Select(fact =>
+            fact.Rank is OutcomeRank.Stall && fact != explained ? fact with { Cause = "" } : fact);
     }
 
     /// <summary>Whether a measure beside a stall would seem the worst, only because a larger one is left out.</summary>
@@ -136,12 +143,18 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         openingCoversAll = isEverywhere && leading.Length == each.Length;
         bool differOnlyInEnding = each.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause)).Count() == 1
             && each.All(fact => fact.Sequel?.Kind is SequelKind.Ending);
-        if (differOnlyInEnding && each[0].Say([each[0]]).Text == openingLabel) label += openingRuns = each[0].Runs;
+        if (differOnlyInEnding && each[0].Say([each[0]]).Text == openingLabel)
+        {
+            openingRuns = each[0].Runs;
+            label += openingRuns;
+        }
+
         bool isMeasure = each[0] is { Rank: null, Size: not null } && (isEverywhere || each[0].Most is not null);
 
         // The worst runs of alike sets may be that far apart by chance.
         bool standsOut = isEverywhere && largest.Length < each.Length && top > 1.5 * each.Min(fact => fact.Size?.Value);
-        return label + (isMeasure || standsOut ? (each[0].Most ?? " most") + Locate(largest) : Locate(each)) + cause;
+        if (isMeasure || standsOut) return label + (each[0].Most ?? " most") + Locate(largest) + cause;
+        return label + Locate(each) + cause;
     }
 
     /// <summary>The most exact label that holds for all facts of a topic.</summary>
@@ -169,12 +182,20 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
             Denial(scope) + string.Join('\n', facts[scope].Select(fact => fact.Likeness));
     }
 
+    /// <summary>Of too many lines, keeps the most severe, one for each kind of fork or halt, and those of the recommended sets.</summary>
     private IEnumerable<List<FindingScope>> Choose(List<FindingScope>[] lines, ILookup<FindingScope, Fact> facts)
     {
         if (lines.Length <= MaxLines + 1) return lines;
-        List<FindingScope>[] bySeverity = [.. lines.OrderBy(line => facts[line[0]].FirstOrDefault() is { } first
-            ? (first.Rank is null, first.Rank, -first.Count?.Share, first.Grade)
-            : (true, null, 0, int.MaxValue))];
+
+        // By each line's first fact: harms by rank, then by their share of runs and size. Lines without facts go last.
+        List<FindingScope>[] bySeverity =
+        [
+            .. from line in lines
+               let first = facts[line[0]].FirstOrDefault()
+               let share = first is null ? 0 : first.Count?.Share
+               orderby first?.Rank is null, first?.Rank, -share, first?.Grade ?? int.MaxValue
+               select line,
+        ];
         IEnumerable<List<FindingScope>> ofEachHarm =
             from line in bySeverity
             from fact in facts[line[0]]
@@ -207,6 +228,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         return hasFacts ? null : absences.Deny(scope, comparison.Leading[0], sharesHarm);
     }
 
+    /// <summary>A fact's cause; empty if it would repeat the one that was last written.</summary>
     private string NameCause(Fact fact)
     {
         bool isSaid = causes.GetValueOrDefault(fact.Label, lastCause) == fact.Cause;

@@ -22,7 +22,7 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
     /// <summary>Whether the longest is neither a halt, nor the effect of another stage's stall.</summary>
     public bool HasOwnCause => RunStalls.SelectReported(Longest.Run, IsPlanned).Contains(Longest);
 
-    /// <summary>Whether some run ended during one of them, which need not be its longest.</summary>
+    /// <summary>Whether some run ended during a stall of this stage, which need not be its longest.</summary>
     public bool IsOpen => Each.SelectMany(longest => List(longest.Run))
         .Any(stall => stall.IsOpen && (stall.Stage, stall.IsPlanned) == (Stage, IsPlanned));
 
@@ -32,15 +32,15 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
         where run.ForkedSince is null
         from stall in List(run)
         group stall by (stall.Stage, stall.IsPlanned) into same
-        select new StageStalls(sample, same.Key.Stage, same.Key.IsPlanned,
-            [.. same.GroupBy(stall => stall.Run.Key,
-                (_, stalls) => stalls.MaxBy(stall => stall.Length.Seconds.Value)!)]);
+        let longestPerRun =
+            same.GroupBy(stall => stall.Run.Key, (_, ofRun) => ofRun.MaxBy(stall => stall.Length.Seconds.Value)!)
+        select new StageStalls(sample, same.Key.Stage, same.Key.IsPlanned, [.. longestPerRun]);
 
     /// <summary>Whether a run would show a stall.</summary>
     public static bool CanShow(Measurement run) =>
         run.ForkedSince is null && !run.Lacks(NotStored.Causes) && !RealLengths.MayHideBackOff(run);
 
-    /// <summary>Stages share their verb, as in <c>collection or sealing stalled</c>.</summary>
+    /// <summary>One label for the stalls of several stages, such as <c>collection or sealing stalled</c>.</summary>
     /// <param name="alike">All planned, or all unplanned.</param>
     public static string Label(StageStalls[] alike) =>
         Strings.Joined(alike.Select(each => Strings.NameOf(each.Stage)).Distinct().Order(StringComparer.Ordinal), "or")

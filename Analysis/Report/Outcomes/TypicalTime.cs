@@ -17,7 +17,7 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric,
     /// <summary>About the equivalence margin of a latency, as a share.</summary>
     private const double MinPairedChange = 0.02;
 
-    /// <summary>Null unless at least half of the runs have a value.</summary>
+    /// <summary>The median of a metric, or of a computed value; null unless at least half of the seeds have one.</summary>
     public static TypicalTime? Read(ScopedRuns sample, string metric, Func<Measurement, CensoredValue?>? valueOf = null)
     {
         valueOf ??= run => CensoredValues.Find(run, metric);
@@ -27,14 +27,14 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric,
         Estimate median =
             EndlessQuantiles.Marked(Statistics.Median.Compute([.. values.Values], "s"), sample.Runs, metric)!;
         double size = Math.Abs(median.Value);
-        Notation notation = size < 9.95 ? Notation.WithDecimals(size < 5 ? 2 : 1, " s") : Notation.ForDuration(size);
+        int decimals = size < 5 ? 2 : 1;
+        Notation notation = size < 9.95 ? Notation.WithDecimals(decimals, " s") : Notation.ForDuration(size);
         return new(sample, metric,
             new FormattedValue(median.Value, notation, median.Censoring) { Never = median.Never },
             values.ToDictionary(value => value.Key, value => value.Value.Value));
     }
 
-    /// <summary>Whether it is clearly longer: the ranges of the runs are apart, or the paired change has a direction.
-    /// </summary>
+    /// <summary>Whether it is clearly longer than another: all its runs are longer than all of the other's, or the CI of the paired change lies above <see cref="MinPairedChange"/>.</summary>
     public bool Exceeds(TypicalTime other)
     {
         if (Median.Value <= other.Median.Value || Median.Words.Equals(other.Median.Words)) return false;
@@ -51,13 +51,17 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric,
     /// </summary>
     /// <param name="say">Words the typical time of alike facts.</param>
     public static Fact[] ToFacts(IEnumerable<TypicalTime> times, string topic,
-        string? most, Func<RichText, RichText> say) =>
-    [
-        .. Outcomes.Grouped(times.Where(time => time.Median.Never is null).OrderByDescending(time => time.Median.Value),
-                (top, time) => top.Exceeds(time) || top.Median.Censoring != time.Median.Censoring
-                    || top.Median.Value > HarmFindings.SizeFactor * Math.Abs(time.Median.Value) + 1)
-            .SelectMany((same, grade) => same.Select(time =>
-                new Fact(time.Sample.Scope, topic, alike => say(Fact.Typical(alike)))
-                { Most = most, Size = time.Median, Grade = grade, Metric = time.Metric is "" ? null : time.Metric })),
-    ];
+        string? most, Func<RichText, RichText> say)
+    {
+        var longestFirst = times.Where(time => time.Median.Never is null).OrderByDescending(time => time.Median.Value);
+        List<List<TypicalTime>> grades = Outcomes.Grouped(longestFirst, StartsNewGrade);
+        return [.. grades.SelectMany((same, grade) => same.Select(time => ToFact(time, grade)))];
+
+        static bool StartsNewGrade(TypicalTime top, TypicalTime time) =>
+            top.Exceeds(time) || top.Median.Censoring != time.Median.Censoring
+            || top.Median.Value > HarmFindings.SizeFactor * Math.Abs(time.Median.Value) + 1;
+
+        Fact ToFact(TypicalTime time, int grade) => new(time.Sample.Scope, topic, alike => say(Fact.Typical(alike)))
+        { Most = most, Size = time.Median, Grade = grade, Metric = time.Metric is "" ? null : time.Metric };
+    }
 }

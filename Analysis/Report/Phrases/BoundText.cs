@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words the value and verdict of an expectation or limit, for the answer and for a check's reports.</summary>
+/// <summary>Words the value and verdict of a bound, for the answer and for a check's reports. A bound is an entry under <c>expect</c> or <c>limits</c>. With <c>than</c>, it bounds the paired difference from a reference set. An unknown verdict has a reason and a remedy.</summary>
 internal static class BoundText
 {
     public const string Endless = "the percentile falls on refused or lost transactions";
@@ -21,8 +21,7 @@ internal static class BoundText
     public static string Name(BoundResult bound) =>
         (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound + When(bound);
 
-    /// <summary>The period of disturbed runs that decided, as in <c> in the worst two minutes</c>; empty for others.
-    /// </summary>
+    /// <summary>The period in which disturbed runs were judged, as in <c> in the worst two minutes</c>; empty for undisturbed runs.</summary>
     public static string When(BoundResult bound)
     {
         Measurement[] runs = [.. bound.Check.Runs.Select(check => check.Run).OfType<Measurement>()];
@@ -50,13 +49,18 @@ internal static class BoundText
     /// <summary>The value that was judged; null if there is none.</summary>
     public static string? Value(BoundResult bound)
     {
+        // A verdict without a value is on a relative change from 0.
         if (bound is { Value: null, Verdict: not BoundVerdict.Unknown })
             return bound.Check.Runs.All(run => run.Found.Value == 0) ? "0 in both sets" : "a rise from 0";
-        if (bound.Value is not { } value || bound is { Than: not null, Censoring: CensoringKind.InPart }) return null;
-        if (bound is { Than: not null, Cause: UnknownCause.LostTransactions }) return null;
-        return (bound.AppliesToEachRun
-            ? OfWorstRun(bound, new CensoredValue(value, bound.Censoring)) : OfStatistic(bound))
-            + HiddenSymptoms(bound);
+        if (bound.Value is not { } value) return null;
+
+        // A difference has no meaningful value after a halt, or if it falls on lost transactions.
+        if (bound is { Than: not null } and ({ Censoring: CensoringKind.InPart } or
+            { Cause: UnknownCause.LostTransactions })) return null;
+        string text = bound.AppliesToEachRun
+            ? OfWorstRun(bound, new CensoredValue(value, bound.Censoring))
+            : OfStatistic(bound);
+        return text + HiddenSymptoms(bound);
     }
 
     /// <summary>Why a verdict is unknown; null for another verdict.</summary>
@@ -164,6 +168,8 @@ internal static class BoundText
     {
         IReadOnlyList<RunCheck> runs = bound.Check.Runs;
         Measurement[] measured = [.. runs.Select(run => run.Run).OfType<Measurement>()];
+
+        // A percentile may fall on transactions that are never sealed. The text then gives their share instead.
         EndlessWaits?[] endless = [.. runs
             .Where(check => check.Run is not null && (bound.Max is not null || check.Found.Value == worst))
             .Select(check => EndlessQuantiles.InRun(check.Run!, PeriodMetrics.NameIn(bound.Metric, check.Period)))];
@@ -176,12 +182,14 @@ internal static class BoundText
             string among = valueCount == runs.Count ? RunsText(bound) : Strings.Count(valueCount, "measured run");
             bool areAlike = runs.All(run => (run.Found.Value ?? worst) == worst)
                 && endless.All(waits => waits?.Share == worstEndless?.Share);
-            text += valueCount == 1 ? " in the one measured run" : areAlike ? $" in each of {among}"
-                : $" in the worst of {among}";
+            if (valueCount == 1) text += " in the one measured run";
+            else text += areAlike ? $" in each of {among}" : $" in the worst of {among}";
         }
 
         if (bound.Verdict is BoundVerdict.Missed && bound.Check.Bound.Limit.SymptomsIn(measured) is [_, ..] symptoms)
             return $"{text} ({SymptomText.Clauses(symptoms).Text})";
+
+        // In these runs, the symptoms were counted as observed, as the schedule could not be judged.
         int unjudged = runs.Count(run => run.Found.IsAsObserved);
         if (unjudged == 0) return text;
         if (worst.Value == 0) text = $"none observed in {RunsText(bound)}";

@@ -54,13 +54,16 @@ internal static class ContrastText
         return Invariant($"{Word(contrast)} in {agreeing}/{contrast.Pairs}");
     }
 
-    /// <summary>The same for a set against the baseline.</summary>
-    public static string Verdict(ComparedMetric metric, PairedVerdict verdict) => verdict.IsUnpaired ? Unpaired
-        : verdict.IsUntested ? NotTested
-        : verdict.IsDiluted ? "unequal periods"
-        : Verdict(Contrast.WithBaseline(metric, verdict));
+    /// <summary>The verdict on a set against the baseline, or the reason why there is none.</summary>
+    public static string Verdict(ComparedMetric metric, PairedVerdict verdict) => verdict switch
+    {
+        { IsUnpaired: true } => Unpaired,
+        { IsUntested: true } => NotTested,
+        { IsDiluted: true } => "unequal periods",
+        _ => Verdict(Contrast.WithBaseline(metric, verdict)),
+    };
 
-    /// <summary>A worse value stands out as much as a better one, but red is for problems.</summary>
+    /// <summary>A verdict's colour. A worse value is only emphasized, as red is for problems.</summary>
     public static Tone ToneOf(Contrast? contrast) => (contrast is null ? null : AsReported(contrast))?.Verdict switch
     {
         VerdictKind.Better => Tone.Good,
@@ -81,11 +84,13 @@ internal static class ContrastText
     public static string InTypicalRuns(Contrast contrast) => contrast.IsOfMostRuns ? " in typical runs" : "";
 
     /// <summary>Both sets' values, as in <c>1.83 s vs 0.59 s</c>.</summary>
-    public static RichText Values(Contrast contrast) =>
-        contrast.Compared is ({ } set, { } reference) && new MetricFormatter(contrast) is var format
-            ? Say($"{FormattedValue.Of(set, format.Notation)} vs {FormattedValue.Of(reference, format.Notation)}")
-                + (format.Absolute.Length > 0 ? " in absolute value" : "")
-            : "not measured";
+    public static RichText Values(Contrast contrast)
+    {
+        if (contrast.Compared is not ({ } set, { } reference)) return "not measured";
+        MetricFormatter format = new(contrast);
+        return Say($"{FormattedValue.Of(set, format.Notation)} vs {FormattedValue.Of(reference, format.Notation)}")
+            + (format.Absolute.Length > 0 ? " in absolute value" : "");
+    }
 
     /// <summary>The paired difference, for instance <c>paired +1.20 s, 90% CI 1.10 to 1.31</c>.</summary>
     public static RichText Gap(Contrast contrast)
@@ -93,8 +98,8 @@ internal static class ContrastText
         MetricFormatter format = new(contrast);
         IntervalEstimate difference = contrast.Difference!;
         RichText? interval = format.Interval(difference);
-        return difference.Censoring is CensoringKind.InPart || contrast.IsEndless ? "censored"
-            : Say($"paired {format.Cell(difference, isSigned: true)}{(interval is null ? "" : Say($", {interval}"))}");
+        if (difference.Censoring is CensoringKind.InPart || contrast.IsEndless) return "censored";
+        return $"paired {format.Cell(difference, isSigned: true)}{(interval is null ? "" : Say($", {interval}"))}";
     }
 
     /// <summary>Whether a verdict holds only for typical runs, or some pairs contradict it.</summary>
@@ -120,13 +125,15 @@ internal static class ContrastText
         string means = contrast is { IsOfMostRuns: true }
             ? Invariant($" A verdict on means, and not only on typical runs, takes {SequentialTest.MinForMean}.")
             : "";
-        int contrary = contrast is null ? 0 : IsHigher(contrast) ? contrast.Lower : contrast.Higher;
+        int contrary = 0;
+        if (contrast is not null) contrary = IsHigher(contrast) ? contrast.Lower : contrast.Higher;
         if (contrary == 0 || contrary == contrast!.Pairs)
             return (Seeds, $"{MetricFormatter.Capitalized(ZeroEventBound.Text(seeds))}.{means}");
         return (Seeds, Invariant($"{contrary} of {contrast.Pairs} seeds went the other way ")
             + Say($"{UpperBound(contrary, contrast.Pairs)}.{means}"));
     }
 
+    /// <summary>The one-sided Clopper-Pearson limit on a share of pairs, in parentheses.</summary>
     private static RichText UpperBound(int events, int pairs) =>
         $"(95% upper bound: {MetricFormatter.Percent(Beta.InvCDF(events + 1, pairs - events, Estimate.Confidence))} "
         + "of runs)";
@@ -151,7 +158,13 @@ internal static class ContrastText
             .Step(value);
         if (censoring is CensoringKind.InPart) return $"{step} until the halts";
         if (censoring is CensoringKind.AtLeast or CensoringKind.AtMost)
-            return $"{(censoring is CensoringKind.AtLeast == value > 0 ? "at least" : "at most")} {step}";
+        {
+            // The size of a negative difference is bounded from the other side.
+            bool isLowerBound = (censoring is CensoringKind.AtLeast) == (value > 0);
+            return $"{(isLowerBound ? "at least" : "at most")} {step}";
+        }
+
+        // A percentage would mislead for shares, counts, an ideal of 0, and a reference that is tiny beside the change.
         bool hasShare = metric is
         { Criterion.Preferred: not PreferredDirection.Zero, Unit: not "share", CountsCases: false }
             && contrast.ReferenceValue > Math.Abs(value) / 10;
@@ -159,7 +172,7 @@ internal static class ContrastText
             : step;
     }
 
-    /// <summary>A higher block rate is no gain unless the scenario asks for one.</summary>
+    /// <summary>Drops "better" and "worse" from the block rate, which has no good direction unless the scenario asks for one. Other comparisons stay.</summary>
     private static Contrast AsReported(Contrast change) =>
         !change.IsPrimary && change.Metric == BlockRate.Rate.Name ? change.Undirected : change;
 

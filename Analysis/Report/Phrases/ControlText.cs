@@ -2,15 +2,18 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The wording of a lone set's control.</summary>
+/// <summary>Names the control of a scenario with one set: the same seeds, run without the faults and other mishaps.</summary>
 internal static class ControlText
 {
-    /// <summary>Its name beside the set. No set's name can begin with a parenthesis.</summary>
+    /// <summary>The control's name as a set. No user's set can begin with a parenthesis.</summary>
     public const string Set = "(control)";
 
     /// <summary>The heading of the control's column, or of the set's beside it.</summary>
-    public static string Heading(ControlResult control, string? set) =>
-        set is not Set ? "as written" : control.Without is [_] ? Without(control.Without) : "control";
+    public static string Heading(ControlResult control, string? set)
+    {
+        if (set is not Set) return "as written";
+        return control.Without.Count == 1 ? Without(control.Without) : "control";
+    }
 
     /// <summary>For instance <c>without faults and late operators</c>.</summary>
     public static string Without(IEnumerable<Mishap> mishaps) => $"without {Names(mishaps)}";

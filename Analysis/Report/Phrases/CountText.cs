@@ -25,9 +25,12 @@ internal static class CountText
         Invariant($"{Mean(estimate, metric)}; {AtLeast(any)}{any.Affected}/{any.Runs} runs");
 
     /// <summary>A suffix that says how the end of a run censored a failure count; usually empty.</summary>
-    public static string Censoring(SetEstimate estimate, MetricDefinition metric) =>
-        (estimate.Estimate is { Unfinished: > 0 } mean ? Invariant($"; censored in {mean.Unfinished}") : "")
-        + (IsUndetected(estimate, metric) ? $"; {NotDetected}{Followed(estimate.FollowUp)}" : "");
+    public static string Censoring(SetEstimate estimate, MetricDefinition metric)
+    {
+        string text =
+            estimate.Estimate is { Unfinished: > 0 } mean ? Invariant($"; censored in {mean.Unfinished}") : "";
+        return IsUndetected(estimate, metric) ? $"{text}; {NotDetected}{Followed(estimate.FollowUp)}" : text;
+    }
 
     /// <summary>Table notes on failures that were still undetected when the run ended.</summary>
     public static IEnumerable<string> UndetectedNotes(IEnumerable<ComparedMetric> metrics) =>
@@ -45,9 +48,12 @@ internal static class CountText
     /// <summary>
     /// Formats a share of node starts, as in <c>34 of 1430 (2.4%; 95% CI 1.6 to 3.3%)</c>; a dash for none.
     /// </summary>
-    public static string OfStarts(Estimate? share, int starts) => share is null ? "-"
-        : Invariant($"{Successes(share, starts)} of {starts} ({Notation.FineRate.Text(share.Value)}")
-            + (share.HasInterval ? $"; {Interval(share)})" : ")");
+    public static string OfStarts(Estimate? share, int starts)
+    {
+        if (share is null) return "-";
+        string interval = share.HasInterval ? $"; {Interval(share)}" : "";
+        return Invariant($"{Successes(share, starts)} of {starts} ({Notation.FineRate.Text(share.Value)}{interval})");
+    }
 
     /// <summary>The numerator of a share.</summary>
     public static int Successes(Estimate? share, int trials) => (int)Math.Round((share?.Value ?? 0) * trials);

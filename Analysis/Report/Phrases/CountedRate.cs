@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>A share of runs or of starts, which answers give as a count, such as <c>15 of 16 rejoins</c>.</summary>
 /// <param name="Event">What is counted, as a clause.</param>
-/// <param name="Noun">What one of the total is.</param>
+/// <param name="Noun">What the total counts, in the singular, such as <c>run</c> or <c>rejoin</c>.</param>
 internal sealed record CountedRate(string Metric, string Event, string Noun)
 {
     public static readonly CountedRate DivergedRuns = new(RateMetrics.DivergedRun.Name, "nodes diverged", "run");
@@ -27,6 +27,7 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
     /// <summary>The code of the finding that counts the same runs; null for divergence.</summary>
     public string? Code { get; private init; }
 
+    /// <summary>The definition of a share of node starts; null for a share of runs.</summary>
     public RatePerCase? Rate => RateMetrics.Find(Metric);
 
     /// <summary>Null if the metric is no such share.</summary>
@@ -38,7 +39,7 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
         return new CountedRate(metric, $"{NodesOf(rate.Role)}{among} diverged", rate.Noun);
     }
 
-    /// <summary>Null if the arm has no such case. One that cannot diverge is not censored.</summary>
+    /// <summary>An arm's events and total; null if the total is 0. If the arm cannot diverge, nothing counts as censored.</summary>
     public Frequency? In(DivergenceArm arm)
     {
         if (PrintedRates.CountOf(arm, Metric) is not { Total: > 0 } count) return null;
@@ -55,7 +56,7 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
     /// <summary>For instance <c>at least 20 of 92 node upgrades</c>.</summary>
     public string Words(DivergenceArm arm) => $"{Fraction(arm)} {Cases(In(arm)!.Total)}";
 
-    /// <summary>The same without its noun.</summary>
+    /// <summary>For instance <c>at least 20 of 92</c> or <c>none of 16</c>.</summary>
     public string Fraction(DivergenceArm arm) => In(arm)! switch
     {
         { Events: 0 } count when MayHideEvents(arm) => Invariant($"an unknown number of {count.Total}"),

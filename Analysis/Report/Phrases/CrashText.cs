@@ -20,8 +20,7 @@ internal static class CrashText
         runs.SelectMany(CrashLoops.FindAll).Select(crashes => crashes.Cause).Distinct().ToArray() is [var only]
             ? $" {Reason(only)}" : "";
 
-    /// <summary>Why most of the stuck nodes are, after a comma: their error, or else the occasion. Null if unknown.
-    /// </summary>
+    /// <summary>The commonest reason why nodes are stuck, after a comma: the error on which they exit, or else the start after which they got stuck. Null if unknown.</summary>
     public static string? WhyStuck(IEnumerable<Measurement> runs)
     {
         IEnumerable<string> reasons =

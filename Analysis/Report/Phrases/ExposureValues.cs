@@ -5,8 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Formats the execution nodes that diverge per upgrade, their exposed starts, and the risk of those.
-/// </summary>
+/// <summary>Formats the execution nodes that diverge per upgrade, their exposed starts, and the risk of those. A start is exposed if the node then executes blocks with the wrong software version.</summary>
 internal static class ExposureValues
 {
     /// <summary>A mean count per upgrade, for a narrow cell.</summary>
@@ -17,17 +16,18 @@ internal static class ExposureValues
     public static RichText Time(double seconds) => Notation.ForAge(seconds).Text(seconds);
 
     /// <summary>The number of execution nodes if all arms have equally many; otherwise null.</summary>
-    public static int? CommonNodes(DivergenceResult? result) => result is { MainRole: Role.Execution }
-        && result.Arms.Where(arm => arm.Runs > 0).Select(arm => arm.Exposure?.Nodes).Distinct().ToArray() is [var nodes]
-            ? nodes
-            : null;
+    public static int? CommonNodes(DivergenceResult? result)
+    {
+        if (result is not { MainRole: Role.Execution }) return null;
+        int?[] counts = [.. result.Arms.Where(arm => arm.Runs > 0).Select(arm => arm.Exposure?.Nodes).Distinct()];
+        return counts is [var nodes] ? nodes : null;
+    }
 
-    /// <summary>The metric in which answers give another one. The share of diverged execution nodes becomes their
-    /// number, unless the arms differ in size.</summary>
+    /// <summary>The metric that answers print for a given one: the number of diverged execution nodes instead of their share, if all arms have equally many. Any other metric stays.</summary>
     public static string ForDisplay(ScenarioResult result, string metric) =>
         IsShare(metric) && CommonNodes(result.Divergence) is not null ? ExposureMetrics.Diverged.Name : metric;
 
-    /// <summary>A comparison in the metric in which answers give its own.</summary>
+    /// <summary>Converts a comparison of those shares to numbers of nodes, in the same case.</summary>
     public static Contrast ForDisplay(ScenarioResult result, Contrast contrast) =>
         IsShare(contrast.Metric) && CommonNodes(result.Divergence) is { } nodes
             ? contrast.Times(nodes, ExposureMetrics.Diverged)
@@ -37,9 +37,9 @@ internal static class ExposureValues
     public static string NameOf(RiskCurve curve, IEnumerable<RiskCurve> all)
     {
         bool hasTwin = all.Count(other => other.Change.Share == curve.Change.Share) > 1;
-        return $"{Notation.Written.Text(curve.Change.Share)} of chunks"
-            + (curve.Change.SystemShare > curve.Change.Share ? " and every system chunk" : "") + " change"
-            + (hasTwin ? $", {Notation.ChunkRate.Text(curve.ChunksPerSecond)}" : "");
+        string system = curve.Change.SystemShare > curve.Change.Share ? " and every system chunk" : "";
+        string rate = hasTwin ? $", {Notation.ChunkRate.Text(curve.ChunksPerSecond)}" : "";
+        return $"{Notation.Written.Text(curve.Change.Share)} of chunks{system} change{rate}";
     }
 
     private static bool IsShare(string metric) => metric == WindowMetrics.Diverged.Name;

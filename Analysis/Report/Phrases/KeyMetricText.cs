@@ -23,19 +23,21 @@ internal static class KeyMetricText
         _ => null,
     };
 
-    /// <summary>Whether a set holds its schedule, with the pooled drift of its warning: <c>12% late (mean)</c>.
-    /// </summary>
+    /// <summary>A cell on whether a set keeps the epoch's schedule, such as <c>on time</c>, <c>12% late (mean)</c> or <c>halts in 2 of 10</c>.</summary>
     public static RichText Schedule(ScenarioResult result, string set, string condition)
     {
         Measurement[] runs = RunsOf(result, set, condition);
         if (runs is [{ HasNoSchedule: true }, ..]) return "no schedule";
+
+        // The drift over all runs together; null if there is none to warn of.
         double? pooled = ScheduleDrift.Compute(runs);
         IntervalEstimate? median = result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate;
         string side = Side(pooled ?? runs.Sum(run => run[ScheduleDrift.Drift.Name]));
         RichText? drift = pooled is { } mean && IsTypical(mean, runs)
             ? Say($"{MetricFormatter.Percent(Math.Abs(mean))} {side} (mean)")
             : null;
-        if (runs.Count(Harm.EndsHalted) is > 0 and var halted)
+        int halted = runs.Count(Harm.EndsHalted);
+        if (halted > 0)
             return (drift is null ? "" : Say($"{drift}, ")) + Invariant($"halts in {halted} of {runs.Length}");
         if (drift is not null) return drift;
 

@@ -12,12 +12,13 @@ namespace FlowSim.Analysis.Report;
 internal static class LimitText
 {
     /// <summary>The note that explains when a limit counts as met or broken.</summary>
-    public static string Rule(ScenarioResult result) =>
-        "A limit is met if the median's 90% CI is within it, and broken if the CI is beyond it."
-        + (result.Limits.Select(limit => MetricCatalogue.Named(limit.Metric))
-            .Any(metric => metric.CountsCases || metric.IsWindowMetric)
-            ? " Failure counts and upgrade metrics use the mean's 95% CI."
-            : "");
+    public static string Rule(ScenarioResult result)
+    {
+        bool usesMeans = result.Limits.Select(limit => MetricCatalogue.Named(limit.Metric))
+            .Any(metric => metric.CountsCases || metric.IsWindowMetric);
+        return "A limit is met if the median's 90% CI is within it, and broken if the CI is beyond it."
+            + (usesMeans ? " Failure counts and upgrade metrics use the mean's 95% CI." : "");
+    }
 
     /// <summary>Names the sets that meet the limits; null if none does, which the decision reports.</summary>
     public static RichText? Answer(ScenarioResult result, Decision decision)
@@ -40,16 +41,16 @@ internal static class LimitText
     /// <summary>Sentences on the sets that are disqualified, or may break a limit.</summary>
     public static IEnumerable<RichText> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets)
     {
-        if (sets.Where(set => set.Place is SetPlace.SealsIncorrectly).Select(set => set.Set).ToArray() is [_, ..] names)
+        string[] names = [.. sets.Where(set => set.Place is SetPlace.SealsIncorrectly).Select(set => set.Set)];
+        if (names is not [])
             yield return $"Ruled out by significantly more incorrect seals: {Strings.Capped(names, "and")}.";
-        foreach ((SetPlace place, string label) in ((SetPlace, string)[])
-            [(SetPlace.LimitUnconfirmed, "Not confirmed"), (SetPlace.BreaksLimit, "Ruled out")])
-        {
-            LimitResult[] limits = [.. sets.Where(set => set.Place == place)
-                .Select(set => Select(result, set.Set).FirstOrDefault()).OfType<LimitResult>()];
-            foreach (LimitResult limit in limits)
-                yield return $"{label}: {Sentence(result, limit)}";
-        }
+        foreach (LimitResult limit in WorstLimits(SetPlace.LimitUnconfirmed))
+            yield return $"Not confirmed: {Sentence(result, limit)}";
+        foreach (LimitResult limit in WorstLimits(SetPlace.BreaksLimit))
+            yield return $"Ruled out: {Sentence(result, limit)}";
+
+        IEnumerable<LimitResult> WorstLimits(SetPlace place) => sets.Where(set => set.Place == place)
+            .Select(set => Select(result, set.Set).FirstOrDefault()).OfType<LimitResult>();
     }
 
     /// <summary>
@@ -74,13 +75,13 @@ internal static class LimitText
     }
 
     /// <summary>Advice on how to confirm the limits.</summary>
-    public static string Advice(ScenarioResult result) =>
-        // Seeds help only if some set lacks nothing else.
-        result.Bounds.Where(bound => bound is { Key: BoundKey.Limits, Cause: not null })
-            .GroupBy(bound => bound.Set).Select(set => set.MinBy(bound => bound.Cause)!)
-            .MaxBy(bound => bound.Cause) is { } open
-            ? BoundText.Remedy(open)
-            : "add seeds, or lengthen the runs";
+    public static string Advice(ScenarioResult result)
+    {
+        // Take each set's first cause, and of those the last in the enum's order. That is a lack of seeds only if some set lacks nothing else.
+        BoundResult? open = result.Bounds.Where(bound => bound is { Key: BoundKey.Limits, Cause: not null })
+            .GroupBy(bound => bound.Set).Select(set => set.MinBy(bound => bound.Cause)!).MaxBy(bound => bound.Cause);
+        return open is null ? "add seeds, or lengthen the runs" : BoundText.Remedy(open);
+    }
 
     /// <summary>A set's limit results, most severe first.</summary>
     public static IEnumerable<LimitResult> Select(ScenarioResult result, string set) =>
@@ -94,13 +95,18 @@ internal static class LimitText
         MetricFormatter format =
             new(limit.Quantity, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
         return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.InPercent}"
-            + $"{PeriodAndCondition(result, limit)}: "
-            + (limit.Symptoms.Count > 0 ? SymptomText.Clauses(limit.Symptoms)
-                : limit is { State: LimitState.Broken, Estimate: null } ? BoundText.Reason(UnknownCause.ZeroReference)
-                : limit.Source?.Warnings is [var flaw, ..] ? flaw.Reason
-                : limit.Estimate is not { } value ? "not measured"
-                : format.Text(value) + (format.Interval(value) is { } interval ? Say($" ({interval})")
-                    : value.Censoring is CensoringKind.None ? "" : " (runs halted or ended first)")) + ".";
+            + $"{PeriodAndCondition(result, limit)}: " + DescribeEvidence() + ".";
+
+        RichText DescribeEvidence()
+        {
+            if (limit.Symptoms.Count > 0) return SymptomText.Clauses(limit.Symptoms);
+            if (limit is { State: LimitState.Broken, Estimate: null })
+                return BoundText.Reason(UnknownCause.ZeroReference);
+            if (limit.Source?.Warnings is [var flaw, ..]) return flaw.Reason;
+            if (limit.Estimate is not { } value) return "not measured";
+            if (format.Interval(value) is { } interval) return format.Text(value) + Say($" ({interval})");
+            return format.Text(value) + (value.Censoring is CensoringKind.None ? "" : " (runs halted or ended first)");
+        }
     }
 
     /// <summary>The period and the condition of a limit's value.</summary>
@@ -126,14 +132,19 @@ internal static class LimitText
                 + (isShort ? "" : $": {most.InPercent}{Where(most)}");
         }
 
-        RichText[] reported = [.. limits.Where(limit => limit.State == first.State).Select(limit =>
-            (limit.Symptoms is [var mostSevere, ..] ? mostSevere.Kind.Row().Noun
-                : Say($"{limit.Metric} "
-                    + $"{new MetricFormatter(limit.Quantity, [limit.Estimate?.Value]).Cell(limit.Estimate)}"))
-                    + Where(limit))];
-        return (first.State is LimitState.Broken ? "broken: " : "not confirmed: ")
-            + (isShort && reported.Length > 1 ? Invariant($"{reported[0]}, and {reported.Length - 1} more")
-                : string.Join(", ", reported));
+        RichText[] reported =
+            [.. limits.Where(limit => limit.State == first.State).Select(limit => NameBreach(limit) + Where(limit))];
+        string list = isShort && reported.Length > 1
+            ? Invariant($"{reported[0]}, and {reported.Length - 1} more")
+            : string.Join(", ", reported);
+        return (first.State is LimitState.Broken ? "broken: " : "not confirmed: ") + list;
+
+        static RichText NameBreach(LimitResult limit)
+        {
+            if (limit.Symptoms is [var mostSevere, ..]) return mostSevere.Kind.Row().Noun;
+            MetricFormatter format = new(limit.Quantity, [limit.Estimate?.Value]);
+            return $"{limit.Metric} {format.Cell(limit.Estimate)}";
+        }
 
         static string Where(LimitResult limit) =>
             limit.Condition is VariantComparison.BaseCase ? "" : $" under {limit.Condition}";
@@ -141,8 +152,7 @@ internal static class LimitText
 
     public static string Cell(SetStanding set, bool isShort) => Cell([.. LimitResult.FindAll(set)], isShort);
 
-    /// <summary>Words the case that the last remaining set is only exempt from a limit that rules out a rival. Null if
-    /// every such limit applies to it, or uses it as the reference.</summary>
+    /// <summary>A predicate such as <c>remains, but no limit applies to it</c>, for a last remaining set that is exempt from a limit which rules out a rival. Null if every such limit applies to it, or uses it as the reference.</summary>
     public static string? Exemption(ScenarioResult result, Decision decision, string set)
     {
         BoundResult[] limits = [.. result.Bounds.Where(bound => bound.Key is BoundKey.Limits)];

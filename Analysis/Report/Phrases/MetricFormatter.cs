@@ -7,10 +7,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>
-/// Formats values of one metric with a common number of decimals: enough for three significant digits of the values and
-/// two of their difference, but at most the metric's own decimals.
-/// </summary>
+/// <summary>Formats values of one metric with a common number of decimals: enough for three significant digits of the values and two of their difference, but at most the metric's own decimals. It also gives the metric's labels. The static members are phrases that many reports share, such as the name of a condition.</summary>
 internal sealed class MetricFormatter
 {
     private static readonly HashSet<string> Prepositions =
@@ -28,9 +25,9 @@ internal sealed class MetricFormatter
     {
         this.metric = metric;
         int max = Math.Max(0, this.metric.Decimals - (IsShare ? 2 : 0));
-        decimals = Math.Min(max,
-            Math.Max(Decimals(values.Select(value => Math.Abs(value ?? 0)).DefaultIfEmpty().Max(), 3),
-                Decimals(Math.Abs(difference ?? 0), 2)));
+        double largest = values.Select(value => Math.Abs(value ?? 0)).DefaultIfEmpty().Max();
+        int needed = Math.Max(Decimals(largest, digits: 3), Decimals(Math.Abs(difference ?? 0), digits: 2));
+        decimals = Math.Min(max, needed);
 
         int Decimals(double size, int digits) =>
             size == 0 ? 0 : Math.Max(0, digits - 1 - (int)Math.Floor(Math.Log10(size * Scale)));
@@ -60,16 +57,22 @@ internal sealed class MetricFormatter
     public string Absolute => metric.Criterion.Preferred is PreferredDirection.Zero ? "absolute " : "";
 
     /// <summary>The axis label, always with the unit.</summary>
-    public string Axis =>
-        IsShare ? $"{DisplayName} (%)" : IsUnitInName ? DisplayName : $"{DisplayName} ({DisplayUnit})";
+    public string Axis => (IsShare, IsUnitInName) switch
+    {
+        (true, _) => $"{DisplayName} (%)",
+        (_, true) => DisplayName,
+        _ => $"{DisplayName} ({DisplayUnit})",
+    };
 
     public string DifferenceAxis => $"difference in {Absolute}{(IsShare ? $"{DisplayName} (pp)" : Axis)}";
 
+    /// <summary>Whether it is measured over an upgrade study's window, and so reported as a mean.</summary>
     public bool IsWindowMetric => metric.IsWindowMetric;
 
     /// <summary>The statistic and interval that charts show.</summary>
-    public string Summary => !IsWindowMetric ? "median, 90% CI"
-        : $"{(RateMetrics.Find(metric.Name) is null ? "mean" : "rate")}, 95% CI";
+    public string Summary => IsWindowMetric ? $"{MeanOrRate}, 95% CI" : "median, 90% CI";
+
+    private string MeanOrRate => RateMetrics.Find(metric.Name) is null ? "mean" : "rate";
 
     private bool IsShare => metric.Unit is "share";
 
@@ -78,13 +81,18 @@ internal sealed class MetricFormatter
     /// <summary>The displayed unit. Downtime is in minutes, as operators count it.</summary>
     private string DisplayUnit => metric == WindowMetrics.Downtime ? "min" : metric.Unit;
 
-    public double Scale => IsShare ? 100 : DisplayUnit is "min" ? 1 / 60d : 1;
+    /// <summary>The factor from the metric's unit to the displayed one.</summary>
+    public double Scale => DisplayUnit switch { "share" => 100, "min" => 1 / 60d, _ => 1 };
 
-    private string CellUnit => IsShare ? "%" : metric.Unit is "s" ? $" {DisplayUnit}" : "";
+    /// <summary>Cells show only percent signs and units of time. The row's label has any other unit.</summary>
+    private string CellUnit => metric.Unit switch { "share" => "%", "s" => $" {DisplayUnit}", _ => "" };
 
-    private string Unit => CellUnit.Length > 0 || IsUnitInName ? CellUnit
-        : metric.Unit is "1/s" ? " per second"
-        : $" {metric.Unit}";
+    private string Unit => metric.Unit switch
+    {
+        _ when CellUnit.Length > 0 || IsUnitInName => CellUnit,
+        "1/s" => " per second",
+        _ => $" {metric.Unit}",
+    };
 
     public Notation Notation => Notation.WithDecimals(decimals, CellUnit, Scale) with { UnitInWords = Unit };
 
@@ -140,26 +148,32 @@ internal sealed class MetricFormatter
     public RichText? Interval(IntervalEstimate estimate) => Format(estimate).Interval();
 
     /// <summary>The phrase that names a condition; empty in a study without conditions.</summary>
-    public static string Under(string? condition, ScenarioResult result) =>
-        condition is null || (result.Conditions is [var only] && only == condition) ? ""
-        : condition is VariantComparison.BaseCase ? " in the base case"
-        : result.Conditions.Contains(condition) ? $" under condition '{condition}'"
-        : $" under {condition}";
+    public static string Under(string? condition, ScenarioResult result) => condition switch
+    {
+        null => "",
+        _ when result.Conditions is [var only] && only == condition => "",
+        VariantComparison.BaseCase => " in the base case",
+        _ when result.Conditions.Contains(condition) => $" under condition '{condition}'",
+        _ => $" under {condition}",
+    };
 
-    /// <summary>
-    /// The phrase that names a value's condition. Empty for expected downtime, which averages over conditions. The
-    /// downtime under a condition that is run alone names it, as that is not the downtime of every upgrade. A
-    /// latency under a temporary fault also names its period.
-    /// </summary>
-    public static string Under(string? condition, ScenarioResult result, string metric) =>
-        IsWeighted(result, metric) && condition is VariantComparison.BaseCase ? ""
-        : result.Conditions is [not VariantComparison.BaseCase and var only] && Under(condition, result).Length == 0
-            && metric == WindowMetrics.Downtime.Name ? $" under condition '{only}'"
-        : PeriodText.Over(result, metric, condition ?? result.Conditions[0]) + Under(condition, result);
+    /// <summary>The phrase that names a value's condition, after its period if the value depends on that.</summary>
+    public static string Under(string? condition, ScenarioResult result, string metric)
+    {
+        // Expected downtime averages over the conditions.
+        if (IsWeighted(result, metric) && condition is VariantComparison.BaseCase) return "";
+
+        // The downtime under a condition that is run alone is not that of every upgrade, so the condition is named.
+        if (metric == WindowMetrics.Downtime.Name && result.Conditions is [var only]
+            && only is not VariantComparison.BaseCase && Under(condition, result) is "")
+            return $" under condition '{only}'";
+        return PeriodText.Over(result, metric, condition ?? result.Conditions[0]) + Under(condition, result);
+    }
 
     public static string Under(Contrast contrast, ScenarioResult result) =>
         Under(contrast.Condition, result, contrast.Metric);
 
+    /// <summary>Whether the metric is the expected downtime, which is a weighted sum over the conditions.</summary>
     public static bool IsWeighted(ScenarioResult result, string metric) =>
         result.Downtime is not null && metric == WindowMetrics.Downtime.Name;
 
@@ -169,12 +183,18 @@ internal sealed class MetricFormatter
 
     /// <summary>Whether a metric's name is plural, judged by its last word before any preposition, participle or
     /// relative clause.</summary>
-    public static bool IsPlural(MetricDefinition metric) => metric.DisplayName.Split(' ').TakeWhile((word, i) => i == 0
-        || !(Prepositions.Contains(word) || word is "that" || word.EndsWith("ed", StringComparison.Ordinal)))
-        .Last() is [.., not 's', 's'];
+    public static bool IsPlural(MetricDefinition metric)
+    {
+        string noun = metric.DisplayName.Split(' ').TakeWhile((word, i) => i == 0 || !StartsQualifier(word)).Last();
+        return noun is [.., not 's', 's'];
+
+        static bool StartsQualifier(string word) =>
+            Prepositions.Contains(word) || word is "that" || word.EndsWith("ed", StringComparison.Ordinal);
+    }
 
     public static string Heading(string condition) => condition is VariantComparison.BaseCase ? "base case" : condition;
 
+    /// <summary>The text with a capital first letter, unless it starts with a percentile such as <c>p99</c>.</summary>
     public static string Capitalized(string text) => text is ['p', >= '0' and <= '9', ..] or ""
         ? text
         : char.ToUpperInvariant(text[0]) + text[1..];

@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Sentences on operators who alone can cost the quorum, for the plan and for its finding.</summary>
+/// <summary>Sentences on operators whose consensus nodes weigh so much that the quorum is lost if one operator is late. The plan and the report's finding both print them.</summary>
 internal static class OperatorText
 {
     /// <summary>Names the operators, and says how often they are late in some sets.</summary>
@@ -21,11 +21,13 @@ internal static class OperatorText
         (int runs, int ofRuns) = sets.Max(set => (set.Runs, set.OfRuns));
         string seen = (sets.Any(set => set.Runs < runs) ? "up to " : "")
             + Invariant($"{runs} of {Count(ofRuns, "run")}");
-        string draw = chances is [] or [0] or [1] ? $"{MetricFormatter.Capitalized(who)} is late in {seen}"
-            : $"The draw makes {who} late with a chance of {Range(chances)}, and does so in {seen}";
-        return (all.Length == 1 ? $"Operator {names} alone" : $"Each of the operators {names} alone")
-            + $" can cost the quorum. {draw}"
-            + (runs == ofRuns ? "." : $"; to test that, write 'of: {{ operator: {first} }}' under 'late'.");
+        bool isLeftToChance = chances is not ([] or [0] or [1]);
+        string draw = isLeftToChance
+            ? $"The draw makes {who} late with a chance of {Range(chances)}, and does so in {seen}"
+            : $"{MetricFormatter.Capitalized(who)} is late in {seen}";
+        string subject = all.Length == 1 ? $"Operator {names}" : $"Each of the operators {names}";
+        string ending = runs == ofRuns ? "." : $"; to test that, write 'of: {{ operator: {first} }}' under 'late'.";
+        return $"{subject} alone can cost the quorum. {draw}{ending}";
     }
 
     private static string Range(double[] chances) =>

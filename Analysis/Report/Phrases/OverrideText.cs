@@ -3,23 +3,30 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Sentences on conditions and assumptions that do not reach every set.</summary>
+/// <summary>Words the warning that a set's own value overrides a condition or assumption, which so is not tested for that set.</summary>
 internal static class OverrideText
 {
     public const string Code = "override-cancelled";
 
     public const int MaxNamed = 4;
 
-    public static RichText Say(IEnumerable<CancelledOverride> all) => string.Concat(
-        from cancelled in all
-        group cancelled.Set by (cancelled.Variant, cancelled.Keys) into sets
-        group $"'{sets.Key.Variant}'" by (Sets: Named(sets), sets.Key.Keys) into variants
-        select $"{Named(variants)} {(variants.Count() == 1 ? "is" : "are")} {ContrastText.NotTested} for "
-            + $"{variants.Key.Sets}, whose own {variants.Key.Keys} takes precedence. ")
-        + "Write 'overrides-sets: true' in the condition or assumption, or remove the key from the set.";
+    /// <summary>One sentence for the conditions that the same sets override with the same keys, and then the remedy.</summary>
+    public static RichText Say(IEnumerable<CancelledOverride> all)
+    {
+        IEnumerable<string> sentences =
+            from cancelled in all
+            group cancelled.Set by (cancelled.Variant, cancelled.Keys) into sets
+            group $"'{sets.Key.Variant}'" by (Sets: Named(sets), sets.Key.Keys) into variants
+            let verb = variants.Count() == 1 ? "is" : "are"
+            select $"{Named(variants)} {verb} {ContrastText.NotTested} for "
+                + $"{variants.Key.Sets}, whose own {variants.Key.Keys} takes precedence. ";
+        return string.Concat(sentences)
+            + "Write 'overrides-sets: true' in the condition or assumption, or remove the key from the set.";
+    }
 
     public static string Named(IEnumerable<string> names) => Named(names, name => name);
 
+    /// <summary>For instance <c>a, b, c and 5 others</c>.</summary>
     /// <param name="nameOf">It is called once for each name that is printed.</param>
     public static string Named<T>(IEnumerable<T> items, Func<T, string> nameOf)
     {

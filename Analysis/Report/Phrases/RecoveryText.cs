@@ -15,13 +15,14 @@ internal static class RecoveryText
         Figures(arms).Select(figure => (figure.Heading,
             new Func<DivergenceArm, RichText>(arm => arm.Recovery is { } recovery ? figure.Cell(recovery) : "-")));
 
-    /// <summary>The downtime sentence of a single-arm study; null without a recovery runbook. Problems counts the
-    /// outages.</summary>
-    public static RichText? Answer(DivergenceResult result) => result.Arms is [{ Recovery: { } only } arm]
-        ? Say($"Sealing was down for {MeanDowntime(only)}")
-            + (arm.Runs > 1 ? $" per {result.CountedPer} on average" : "")
-            + (arm.Condition is { } variant ? $" under '{variant}'." : ".") + Repairs(arm)
-        : null;
+    /// <summary>The sentence on the downtime of a single-arm study; null without a recovery runbook.</summary>
+    public static RichText? Answer(DivergenceResult result)
+    {
+        if (result.Arms is not [{ Recovery: { } only } arm]) return null;
+        string average = arm.Runs > 1 ? $" per {result.CountedPer} on average" : "";
+        string condition = arm.Condition is { } variant ? $" under '{variant}'" : "";
+        return Say($"Sealing was down for {MeanDowntime(only)}{average}{condition}.") + Repairs(arm);
+    }
 
     /// <summary>The mean downtime as a line of Results, unless it has a column there.</summary>
     public static RichText[] Values(ScenarioResult result)
@@ -50,10 +51,13 @@ internal static class RecoveryText
         : [];
 
     /// <summary>The mean outage, as in <c>down for 52 min on average</c>; null without an outage.</summary>
-    public static RichText? Outages(ArmRecovery? recovery) => recovery?.MeanOutage is { } mean
-        ? Say($"down for {FormattedValue.Duration(mean)}{(recovery.Outages.Count > 1 ? " on average" : "")}")
-        : null;
+    public static RichText? Outages(ArmRecovery? recovery)
+    {
+        if (recovery?.MeanOutage is not { } mean) return null;
+        return $"down for {FormattedValue.Duration(mean)}{(recovery.Outages.Count > 1 ? " on average" : "")}";
+    }
 
+    /// <summary>The values on recoveries that some arm has, each with a function that formats an arm's cell.</summary>
     public static IEnumerable<(string Heading, Func<ArmRecovery, RichText> Cell)> Figures(
         IEnumerable<DivergenceArm> arms)
     {

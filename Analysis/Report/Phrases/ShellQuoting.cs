@@ -31,17 +31,19 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     private static readonly WordForm Bare = new(
         $"{PosixBare.Unfit}|,|^@|^--$|^-.*[.:]|^(?!(0|[1-9][0-9]*)$)[+-]?[.]?[0-9]", "");
 
+    /// <summary>Single quotes. An apostrophe closes them, is escaped, and opens them again.</summary>
     private static readonly WordForm PosixQuoted = new(null, "'", new WordEscape("'", @"'\''"));
 
     private static readonly WordEscape[] LineBreaks = [new(@"\n", "`n"), new(@"\r", "`r")];
 
+    /// <summary>Double quotes, with a backtick before quotation marks, dollar signs and backticks.</summary>
     private static readonly WordForm PowerShellQuoted =
         new(null, "\"", [new(@"[""$`\u201c-\u201e]", "`$&"), .. LineBreaks]);
 
     /// <summary>sh, bash and zsh.</summary>
     public static ShellQuoting Posix { get; } = new([PosixBare, PosixQuoted]);
 
-    /// <summary>PowerShell 7 on Linux and macOS.</summary>
+    /// <summary>PowerShell 7 on Linux and macOS. It takes single quotes for a word without apostrophes or line breaks.</summary>
     public static ShellQuoting UnixPowerShell { get; } =
         new([Bare, new($@"[{Apostrophes}\r\n]", "'"), PowerShellQuoted]);
 
@@ -56,8 +58,7 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     [
         Bare,
         PowerShellQuoted with { Unfit = $@"^{End}|""|\\{End}" },
-        new(null, "'", new WordEscape($@"\\+(?=""|{End})", "$&$&"), new("\"", "\"\""), new(@"^[\s\S]*", "\"$&\""),
-            new($"[{Apostrophes}]", "$&$&")),
+        new(Unfit: null, "'", DoubledBackslashes($"\"|{End}"), DoubledQuotes, InnerQuotes, DoubledApostrophes),
     ]);
 
     /// <summary>cmd.exe, which has no way to write a line break.</summary>
@@ -66,15 +67,28 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     public static ShellQuoting Cmd { get; } = new(
     [
         Bare,
-        new(null, "\"", new WordEscape(@"[\r\n]", " "), new($@"\\+(?=""|{Variable}|{End})", "$&$&"), new("\"", "\"\""),
-            new(Variable, "\"%\"")),
+        new(Unfit: null, "\"", LineBreaksAsSpaces, DoubledBackslashes($"\"|{Variable}|{End}"), DoubledQuotes,
+            QuotedPercentSigns),
     ]);
 
-    /// <summary>Git Bash, and other POSIX shells on Windows.</summary>
+    /// <summary>Git Bash, and other POSIX shells on Windows. It takes double quotes for a word in which they would expand or unescape nothing.</summary>
     public static ShellQuoting GitBash { get; } = new([Bare, new(@"[""$`!\r\n]|\\\\|\\$", "\""), PosixQuoted]);
 
     /// <summary>The shell that started this process.</summary>
     public static ShellQuoting Current => field ??= Of(OperatingSystem.IsWindows(), Environment.GetEnvironmentVariable);
+
+    private static WordEscape DoubledQuotes => new("\"", "\"\"");
+
+    private static WordEscape DoubledApostrophes => new($"[{Apostrophes}]", "$&$&");
+
+    private static WordEscape InnerQuotes => new(@"^[\s\S]*", "\"$&\"");
+
+    private static WordEscape LineBreaksAsSpaces => new(@"[\r\n]", " ");
+
+    private static WordEscape QuotedPercentSigns => new(Variable, "\"%\"");
+
+    /// <summary>Doubles the backslashes that precede a pattern, where they would escape a quote.</summary>
+    private static WordEscape DoubledBackslashes(string nextPattern) => new($@"\\+(?={nextPattern})", "$&$&");
 
     /// <summary>The shell that <see cref="Setting"/> names, or else the one inferred from other environment variables.
     /// </summary>

@@ -11,11 +11,10 @@ internal static class SymptomLabel
     /// <summary>Each kind under the first condition that has it: <c>halts 9/15 under outage</c>.</summary>
     public static string Format(IEnumerable<ScopedSymptom> symptoms) => string.Join(", ", Labels(symptoms));
 
-    private static IEnumerable<string> Labels(IEnumerable<ScopedSymptom> symptoms) => symptoms.Where(IsNamed)
-        .DistinctBy(scopedSymptom => scopedSymptom.Symptom.Kind).Select(scopedSymptom =>
-            Invariant(
-                $"{NounOf(scopedSymptom.Symptom)} {scopedSymptom.Symptom.Each.Count}/{scopedSymptom.Symptom.OfRuns}")
-            + (scopedSymptom.Scope.Condition is { } condition ? $" under {condition}" : ""));
+    private static IEnumerable<string> Labels(IEnumerable<ScopedSymptom> symptoms) =>
+        from scoped in symptoms.Where(IsNamed).DistinctBy(scoped => scoped.Symptom.Kind)
+        let under = scoped.Scope.Condition is { } condition ? $" under {condition}" : ""
+        select Invariant($"{NounOf(scoped.Symptom)} {scoped.Symptom.Each.Count}/{scoped.Symptom.OfRuns}{under}");
 
     public static IEnumerable<ScopedSymptom> Primary(IEnumerable<ScopedSymptom> symptoms) =>
         symptoms.Where(scopedSymptom => !scopedSymptom.Symptom.IsImplied);
@@ -37,7 +36,7 @@ internal static class SymptomLabel
         result.SymptomsOf(set).Where(symptom => IsIn(result, symptom, condition))
             .Select(symptom => symptom with { Scope = symptom.Scope with { Condition = null } });
 
-    /// <summary>What a chart must say beside a set's values: that they are no test, or else its symptoms.</summary>
+    /// <summary>A chart's remark on a set: <c>not tested</c> if the set overrides the condition, or else its symptoms.</summary>
     public static string Remark(ScenarioResult result, string set, string condition) =>
         result.IsCancelled(set, condition) ? ContrastText.NotTested : In(result, set, condition);
 

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Tells transactions that were sealed late from those that were not sealed.</summary>
+/// <summary>Chooses the words for unsealed transactions, by whether they were sealed late, not at all, or both. A run's <c>UnsealedShare</c> includes its <c>LateShare</c>.</summary>
 internal static class UnsealedText
 {
     /// <summary>A smaller share of a run's transactions does not show in a whole percentage.</summary>
@@ -16,9 +16,10 @@ internal static class UnsealedText
 
     private static (string Predicate, string Noun) Words(Measurement[] runs)
     {
-        // A small share of the whole run would not say why this is a problem.
-        if (runs is not [] && runs.All(run => run.Health is { UnsealedShare: <= LossSymptom.LargestShare } health
-            && LossSymptom.IsIn(health.WorstLoss)))
+        // If only a short burst of losses makes it a symptom, the small share of the whole run would not say why.
+        bool isBurstOnly = runs is not [] && runs.All(run =>
+            run.Health is { UnsealedShare: <= LossSymptom.LargestShare } health && LossSymptom.IsIn(health.WorstLoss));
+        if (isBurstOnly)
         {
             string worst = MetricFormatter.Percent(runs.Max(run => run.Health!.WorstLoss!.Value.Share)).Text;
             string inTime = runs.Any(run => run.Health!.LateShare >= Negligible) ? " in time" : "";

@@ -18,6 +18,7 @@ internal sealed record BudgetPlot(StageChart Chart) : ChartImage
         ? [.. Chart.Notes, "Red arrow: transactions that were not sealed. Its part of the bar's height is their share."]
         : Chart.Notes;
 
+    /// <summary>Draws the title, the legend of the kinds, the bars and the key.</summary>
     private protected override double Paint(PlotCanvas canvas)
     {
         double y = Paragraph(canvas, Chart.Title, 8) + Edge / 2, x = Edge;
@@ -56,6 +57,7 @@ internal sealed record BudgetPlot(StageChart Chart) : ChartImage
             NodeGlyphs.Bad, NodeGlyphs.Bad, 1);
     }
 
+    /// <summary>Lists the numbered stages with their values in two columns, and returns where they end.</summary>
     private double PaintKey(PlotCanvas canvas, double top)
     {
         int rows = (Chart.Stages.Count + 1) / 2;

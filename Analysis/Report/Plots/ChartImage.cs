@@ -3,7 +3,7 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Draws records of the HTML report's charts. It selects no data, and is as high as they need.</summary>
+/// <summary>The base of the figures that draw a chart record of the HTML report. Lengths are in pixels, and a figure grows as high as its content needs.</summary>
 internal abstract record ChartImage : PlotImage
 {
     private protected const double Edge = 24, Gap = 30, Across = Width - 2 * Edge, Line = PlotCanvas.LineHeight;
@@ -23,7 +23,7 @@ internal abstract record ChartImage : PlotImage
         Mark[] marks = [.. all.SelectMany(facet => facet.Marks)];
         if (marks.Any(mark => mark.Runs.Count > 0)) yield return "Small dots: single runs.";
         if (marks.Any(mark => mark.IsCensored)) yield return "Hollow mark: a censored value.";
-        if (marks.Any(mark => mark.Low is null != mark.High is null))
+        if (marks.Any(mark => mark.Low.HasValue != mark.High.HasValue))
             yield return "An interval that reaches the edge is open-ended.";
     }
 

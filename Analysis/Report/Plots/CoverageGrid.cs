@@ -13,6 +13,7 @@ internal sealed class CoverageGrid(Scale x, Scale y)
     /// <summary>For each corner of a cell, the number of points above and to the left of it.</summary>
     private int[]? sums;
 
+    /// <summary>How many points <see cref="sums"/> includes. If more were added, it is rebuilt.</summary>
     private int summedPoints = -1;
 
     public void Add(IEnumerable<(double X, double Y)> more) => points.AddRange(more);
@@ -39,7 +40,10 @@ internal sealed class CoverageGrid(Scale x, Scale y)
         for (int start = columns; start < table.Length; start += columns)
         {
             for (int i = start, inRow = 0; i < start + columns; i++)
-                table[i] = table[i - columns] + (inRow += table[i]);
+            {
+                inRow += table[i];
+                table[i] = table[i - columns] + inRow;
+            }
         }
 
         summedPoints = points.Count;

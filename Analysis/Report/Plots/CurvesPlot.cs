@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <param name="Charts">At least one. They have the same levels.</param>
 internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
 {
-    /// <summary>The problems that the marks refer to by their numbers.</summary>
+    /// <summary>The texts of the footnotes on runs with problems. Marks refer to them by letters.</summary>
     private readonly string[] problems = [.. Charts.SelectMany(chart => chart.Facets).SelectMany(facet => facet.Marks)
         .Select(mark => mark.Symptoms).Except([""])];
 
@@ -52,7 +52,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
             chart.Facets[0] with { Title = $"{chart.Title}, {chart.Facets[0].Title}".TrimEnd(',', ' ') };
     }
 
-    /// <summary>A footnote's mark. Beside a point, a number would read as its value.</summary>
+    /// <summary>A footnote's mark: a to z, then aa. Beside a point, a number would read as its value.</summary>
     private static string Letters(int index) => (index < 26 ? "" : Letters(index / 26 - 1)) + (char)('a' + index % 26);
 
     /// <summary>Draws panels side by side, and returns where they end.</summary>
@@ -79,6 +79,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
         return facet.Notes.Aggregate(end, (at, note) => canvas.Paragraph(note, edge, at, width, NodeGlyphs.Soft));
     }
 
+    /// <summary>Draws the horizontal axis, and returns where its title ends. A level is a number or a name. Names wrap, and a number that would overlap its neighbour is left out.</summary>
     private static double DrawLevels(PlotCanvas canvas, LevelAxis levels, Scale x, double bottom)
     {
         double free = 0, end = bottom, width = x.To - x.From;
@@ -100,7 +101,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
 
     private void DrawMarks(PlotCanvas canvas, Curves chart, Facet facet, LevelAxis levels, Scale x, Scale y)
     {
-        // Only the marks of a name stand side by side, as a number's would seem to have other values.
+        // At a named level, the series stand side by side. At a number they do not, as they would seem to have other values.
         double room = Math.Min(30, 0.6 * (x.To - x.From) / levels.Stops.Length / chart.Series.Count);
         var points = (from row in facet.Rows
                       let level = levels.IndexOf(row.Label)

@@ -5,17 +5,24 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <summary>Cumulative distributions of the finality latency.</summary>
 internal sealed record DistributionPlot(Distribution Chart) : ChartImage
 {
-    internal override IEnumerable<string> Footnotes =>
-    [
-        "Marks: p10, p50, p90 and p99.",
-        .. Chart.Curves.Any(curve => curve.Seconds.Count < Chart.Shares.Count)
-            ? ["A curve ends where its values are censored or were not measured."]
-            : (string[])[],
-    ];
+    /// <summary>The marked percentiles, in tenths of a percent.</summary>
+    private static readonly double[] MarkedPerMille = [100, 500, 900, 990];
+
+    internal override IEnumerable<string> Footnotes
+    {
+        get
+        {
+            yield return "Marks: p10, p50, p90 and p99.";
+            if (Chart.Curves.Any(curve => curve.Seconds.Count < Chart.Shares.Count))
+                yield return "A curve ends where its values are censored or were not measured.";
+        }
+    }
 
     private protected override double Paint(PlotCanvas canvas)
     {
         double top = canvas.Paragraph(Chart.Title, Edge, 8, Across) + 8;
+
+        // The lines are labelled directly, so the legend has only the sets without a line.
         top = DrawLegend(canvas, Chart.Curves.Where(curve => curve.Seconds is []).Select(curve => curve.Series), top);
         Scale y = new([0, 100], top + 520, top, room: 0.03);
         Scale x = new(Chart.Curves.SelectMany(curve => curve.Seconds), 130, Width - 50);
@@ -24,10 +31,10 @@ internal sealed record DistributionPlot(Distribution Chart) : ChartImage
         PointLabels labels = new(canvas, x, y, []);
         foreach ((Series series, IReadOnlyList<double> seconds) in Chart.Curves)
         {
-            (double X, double Y)[] points = [.. seconds.Zip(Chart.Shares, (at, p) => (x.At(at), y.At(100 * p)))];
+            (double X, double Y)[] points = [.. seconds.Zip(Chart.Shares, (time, p) => (x.At(time), y.At(100 * p)))];
             canvas.Curve(points, series.Colour);
             labels.Avoid(points);
-            foreach (var at in points.Where((_, i) => Math.Round(1000 * Chart.Shares[i]) is 100 or 500 or 900 or 990))
+            foreach (var at in points.Where((_, i) => MarkedPerMille.Contains(Math.Round(1000 * Chart.Shares[i]))))
                 canvas.Mark(at.X, at.Y, series.Colour);
         }
 

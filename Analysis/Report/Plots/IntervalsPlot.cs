@@ -3,8 +3,7 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Rows of estimates. Facets with the same axis share it, and axes with the same rows stand side by side.
-/// </summary>
+/// <summary>A forest plot: each row has a label, an estimate with its interval, the value as text, and any badge. Facets (groups of rows) with the same axis share it, and axes with the same rows stand side by side.</summary>
 internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
 {
     private const int MaxColumns = 3;
@@ -64,7 +63,9 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
                 double badge = HeightOf(BadgeOf(row), badges) + HeightOf(problems, badges);
                 double texts = Math.Max(isBeside ? Math.Max(label, badge) : label + badge,
                     columns.Max(axis => HeightOf(axis[f].Rows[r].Text, TextRoom(columns.Length))));
-                RowBox box = new(f, r, y, y += Math.Max(texts + 14, all.Length > 12 ? MinRow : 1.5 * MinRow));
+                double height = Math.Max(texts + 14, all.Length > 12 ? MinRow : 1.5 * MinRow);
+                RowBox box = new(f, r, Top: y, Bottom: y + height);
+                y = box.Bottom;
                 double end = canvas.Paragraph(Described(row.Label), Edge,
                     box.Middle - (isBeside ? label : label + badge) / 2, labels);
                 double x = isBeside ? right : Edge;
@@ -87,6 +88,7 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
         return Math.Max(y, bottom);
     }
 
+    /// <summary>Draws one axis with the marks and values of its rows, and returns where its label ends.</summary>
     private double DrawAxis(
         PlotCanvas canvas, Facet[] facets, List<RowBox> boxes, double left, double width, int count)
     {
@@ -94,6 +96,8 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
         double texts = WidthOf(facets.SelectMany(facet => facet.Rows).Select(row => row.Text), TextRoom(count));
         IEnumerable<double> extent = facets.SelectMany(facet => facet.Extent).Concat(Chart.IsRates ? [0] : []);
         Scale x = new(extent, left, left + width - texts - Gap - 12);
+
+        // The label is centred on the axis, and must reach neither the page's edges nor the next axis.
         double room = Math.Min(count == 1 ? 2 * (Width - Edge) - x.From - x.To : width - Gap, x.From + x.To - 2 * Edge);
         double end = x.DrawAcross(canvas, facets[0].Axis, boxes[0].Top, boxes[^1].Bottom, room);
         foreach (RowBox box in boxes)
@@ -115,7 +119,7 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
         int series = Chart.Series[mark.Series].Colour;
         Color color = PlotCanvas.ColorOf(series);
         if (Chart.IsRates) canvas.Box(x.At(0), x.At(mark.Value), y - 15, y + 15, color.WithAlpha(0.3));
-        // Runs are spread vertically, so that equal values stay visible.
+        // Runs are spread vertically in steps of the golden ratio, so that equal values stay visible.
         foreach ((int i, double run) in mark.Runs.Index())
             canvas.Ring(x.At(run), y + 32 * (i * 0.618 % 1 - 0.5), 2, color.WithAlpha(0.4), 3);
         if (x.IntervalOf(mark) is var (low, high)) canvas.Whisker(low, y, high, y, color);

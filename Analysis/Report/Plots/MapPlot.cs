@@ -3,7 +3,7 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>A heat map in which darker cells meet the outcome less often. Each cell also prints its figures.</summary>
+/// <summary>A heat map over two swept inputs. The darker a cell, the fewer of its runs meet the map's outcome. Each cell also prints its values.</summary>
 internal sealed record MapPlot(Map Chart) : ChartImage
 {
     internal override IEnumerable<string> Footnotes =>
@@ -20,9 +20,15 @@ internal sealed record MapPlot(Map Chart) : ChartImage
         double y = canvas.Paragraph($"Runs in which {Chart.Title}", Edge, 8, Across) + 8;
         y = canvas.Write(PlotCanvas.Wrap(Chart.XName, Across - labels), (left + Width - Edge) / 2, y,
             Alignment.UpperCenter);
-        y = 8 + Chart.Xs.Select((level, i) =>
-                canvas.Write(PlotCanvas.Wrap(level, width - 8), left + (i + 0.5) * width, y, Alignment.UpperCenter))
-            .Append(canvas.Paragraph(Chart.YName, Edge, y, labels)).Max();
+        double headingsEnd = canvas.Paragraph(Chart.YName, Edge, y, labels);
+        foreach ((int i, string level) in Chart.Xs.Index())
+        {
+            double middle = left + (i + 0.5) * width;
+            double end = canvas.Write(PlotCanvas.Wrap(level, width - 8), middle, y, Alignment.UpperCenter);
+            headingsEnd = Math.Max(headingsEnd, end);
+        }
+
+        y = 8 + headingsEnd;
         foreach ((string level, MapPlace[] cells) in Chart.Ys.Zip(Chart.Cells.Chunk(Chart.Xs.Count)))
         {
             string[] name = PlotCanvas.Wrap(level, labels);

@@ -3,7 +3,7 @@ using ScottPlot;
 namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>Draws a node's state with the shapes and the light theme of the HTML report's Replay tab.</summary>
-/// <param name="images">The images that ran; empty without an upgrade.</param>
+/// <param name="images">The software images that ran, from the lightest colour to the darkest; empty without an upgrade.</param>
 internal sealed class NodeGlyphs(PlotCanvas canvas, string[] images)
 {
     public static readonly Color Ink = Color.FromHex("#1b2330"), Soft = Color.FromHex("#545f70"),
@@ -51,6 +51,7 @@ internal sealed class NodeGlyphs(PlotCanvas canvas, string[] images)
                 canvas.Line(x - 0.7 * r, y, x + 0.7 * r, y, Soft, 2);
                 break;
             default:
+                // A diverged node is a diamond, which is hollow while the node is offline.
                 canvas.Shape([(x, y - tip), (x + tip, y), (x, y + tip), (x - tip, y)],
                     look is NodeFlags.Diverged ? Bad : Colors.White, Bad, 2);
                 break;

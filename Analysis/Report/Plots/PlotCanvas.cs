@@ -13,10 +13,10 @@ internal sealed class PlotCanvas(Plot plot)
     /// <summary>ScottPlot sets this font higher than its alignment says.</summary>
     private const double Drop = 5;
 
-    /// <summary>No other line has these widths.</summary>
+    /// <summary>No other line has these widths, so that tests can tell marks and whiskers by them.</summary>
     public const float MarkOutline = 2.25f, WhiskerWidth = 2.75f;
 
-    /// <summary>Square, circle, diamond and two triangles as in the HTML report, then three stars.</summary>
+    /// <summary>Square, circle, diamond and two triangles as in the HTML report, then three stars. Each is a polygon, turned by a share of the angle between two corners. Every second corner lies at the waist's share of the radius.</summary>
     private static readonly (int Corners, double Turn, double Radius, double Waist)[] Markers =
     [
         (4, 0.5, 11, 1), (16, 0, 9, 1), (4, 0, 11, 1), (3, 0, 12, 1), (3, 0.5, 12, 1), (10, 0, 13, 0.45),
@@ -25,7 +25,7 @@ internal sealed class PlotCanvas(Plot plot)
 
     public static Color ColorOf(int series) => SetStyle.Of(StyleOf(series)).Color;
 
-    /// <summary>No figure has both sets and other series, so they share their styles.</summary>
+    /// <summary>The index of a series' style. Sets count from 0 upwards, and other series from -1 downwards. No figure has both, so they share their styles.</summary>
     private static int StyleOf(int series) => series < 0 ? -series - 1 : series;
 
     public static double WidthOf(string text) => EmbeddedFont.WidthOf(text, TextSize);
@@ -41,7 +41,11 @@ internal sealed class PlotCanvas(Plot plot)
             int end = text.LastIndexOf(' ', fits);
             // A number keeps its unit.
             if (end > 0 && char.IsDigit(text[end - 1]) && Regex.IsMatch(text.AsSpan(end), @"^ (m?s|min|h)\b"))
-                end = text.LastIndexOf(' ', end - 1) is > 0 and var earlier ? earlier : end;
+            {
+                int earlier = text.LastIndexOf(' ', end - 1);
+                if (earlier > 0) end = earlier;
+            }
+
             if (end < 1) end = text.LastIndexOfAny(['-', '.', '+'], fits - 1) + 1;
             if (end < 1) end = fits;
             lines.Add(text[..end]);
@@ -70,15 +74,19 @@ internal sealed class PlotCanvas(Plot plot)
         float[] lengths = SetStyle.Of(StyleOf(series)).Pattern.Intervals is [_, ..] intervals
             ? intervals : [float.MaxValue];
         List<(double X, double Y)> piece = [.. points.Take(1)];
+
+        // The pattern alternates dashes and gaps. Walk along the line, and cut it wherever one of them ends.
         (int index, double left) = (0, lengths[0]);
         foreach ((double x, double y) in points.Skip(1))
         {
             double distance = double.Hypot(x - piece[^1].X, y - piece[^1].Y);
-            for (; distance > left; left = lengths[++index % lengths.Length])
+            while (distance > left)
             {
                 piece.Add((double.Lerp(piece[^1].X, x, left / distance), double.Lerp(piece[^1].Y, y, left / distance)));
                 DrawIfDash();
                 (piece, distance) = ([piece[^1]], distance - left);
+                index++;
+                left = lengths[index % lengths.Length];
             }
 
             left -= distance;
@@ -93,7 +101,7 @@ internal sealed class PlotCanvas(Plot plot)
         }
     }
 
-    /// <summary>Fills a rectangle that is wide enough to see.</summary>
+    /// <summary>Fills a rectangle, which is made at least 3 pixels wide.</summary>
     public void Box(double left, double right, double top, double bottom, Color color)
     {
         Rectangle box = plot.Add.Rectangle(left, Math.Max(left + 3, right), -bottom, -top);

@@ -12,6 +12,7 @@ internal abstract record PlotImage
     /// <summary>Width in pixels.</summary>
     public const int Width = 1600;
 
+    /// <summary>The descriptions of the sets, for legends and the caption; null for none.</summary>
     internal SetDescriptions? Descriptions { get; init; }
 
     /// <summary>The study's question, followed by its size and any errors; empty if they are not known.</summary>
@@ -23,14 +24,13 @@ internal abstract record PlotImage
     /// <summary>The caption's explanations of signs.</summary>
     internal virtual IEnumerable<string> Footnotes => [];
 
-    /// <summary>Lays it out with the heading, and a caption that describes the sets and explains the signs that occur.
-    /// </summary>
+    /// <summary>Draws the plot, with the heading above it and a caption that describes the sets and explains the signs.</summary>
     public CaptionedPlot LayOut()
     {
         Plot plot = PlotFrame.Empty();
         int height = (int)Paint(new PlotCanvas(plot));
         IEnumerable<string> lines = plot.GetPlottables<ScottPlot.Plottables.Text>().Select(text => text.LabelText);
-        // A long name is wrapped after a hyphen.
+        // The caption describes only the sets that the plot names. So join its texts, also where a name was wrapped after a hyphen.
         string labels = string.Concat(lines.Select(line => line.EndsWith('-') ? line : $"{line} "));
         string notes = string.Join(' ', Footnotes.Union(Notes));
         return new CaptionedPlot(plot, height, Heading, [.. Descriptions?.Caption(labels) ?? [], notes]);
@@ -39,7 +39,7 @@ internal abstract record PlotImage
     /// <summary>Draws from top to bottom, and returns the height in pixels.</summary>
     private protected abstract double Paint(PlotCanvas canvas);
 
-    /// <inheritdoc cref="SetDescriptions.InLegend"/>
+    /// <summary>A set's label for a legend, with its description if that is short.</summary>
     private protected string Described(string label) => Descriptions?.InLegend(label) ?? label;
 }
 
@@ -59,6 +59,7 @@ internal static partial class SvgIds
         });
     }
 
+    /// <summary>Matches an id such as <c>cl_1f</c> after <c> id="</c>, which defines it, or after <c>#</c>, which refers to it.</summary>
     [GeneratedRegex("( id=\"|#)([a-z]+_[0-9a-f]+)(?=[\")])")]
     private static partial Regex Id();
 }

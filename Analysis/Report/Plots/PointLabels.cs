@@ -2,7 +2,7 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Puts each label of a panel in the nearest free place, with a line to its point.</summary>
+/// <summary>Puts each label of a panel in the nearest free place, with a leader line to its point. Lines and intervals are sampled into points, and the places on a grid are ranked by their distance and by the samples that they cover. All lengths are in pixels, and y grows downwards.</summary>
 internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerable<(double X, double Y)> points)
 {
     private const double Clear = 14, MaxWidth = 420, NarrowWidth = 200;
@@ -62,7 +62,8 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
 
     public void Write(string text, double across, double up, Color color) => Write([text], across, up, color);
 
-    /// <param name="band">The least and the greatest height of its centre; null for any.</param>
+    /// <summary>Labels a point with some rows of text.</summary>
+    /// <param name="band">The range of y that the label's centre should be in; null for any.</param>
     public void Write(IEnumerable<string> rows, double across, double up, Color color, (double, double)? band = null)
     {
         double max = Math.Min(MaxWidth, 0.6 * (x.To - x.From));
@@ -72,9 +73,10 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         if (layouts is []) return;
 
         // A wrapped label may fit nearer to its point, but is a little harder to read.
-        (string[] wrapped, (Place place, _)) = layouts
+        var best = layouts
             .Select(layout => (Rows: layout, Found: Choose(across, up, layout, band ?? (y.To, y.From))))
             .MinBy(entry => entry.Found.Cost + Detour * entry.Rows.Length);
+        (string[] wrapped, Place place) = (best.Rows, best.Found.Place);
         (double toX, double toY) = place.NearestTo(across, up);
         // The gap keeps two labels from reading as one.
         labels.Add(place with { Left = place.Left - Clear, Width = place.Width + 2 * Clear });
@@ -134,22 +136,24 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
 
     private static double Length(double across, double up) => Math.Sqrt(across * across + up * up);
 
-    /// <summary>Where a line is furthest from the others and nearest to a band; beyond some distance, nearest to its
-    /// middle. Where it has crossed a line, its label would seem to be that one's.</summary>
+    /// <summary>The sample of a line to label: far from other lines, near the band, and where the lines are in their usual order, as after a crossing the label would seem to be another line's. Of equally good ones, it is the nearest to the middle.</summary>
     private (double X, double Y) ClearestPoint(int line, int[] order, (double Highest, double Lowest) band)
     {
         int rank = Array.IndexOf(order, line);
         return lines[line].Index()
             .MaxBy(sample => (Merit(sample.Item), -Math.Abs(sample.Index - lines[line].Length / 2))).Item;
 
-        double Merit((double X, double Y) point) =>
-            Clearance(line, point) - Outside(point.Y, band) / 4
-            - Apart * order.Where((other, i) => (i - rank) * (HeightAt(other, point.X) - point.Y) < 0).Count();
+        double Merit((double X, double Y) point)
+        {
+            int crossed = order.Where((other, i) => (i - rank) * (HeightAt(other, point.X) - point.Y) < 0).Count();
+            return Clearance(line, point) - Outside(point.Y, band) / 4 - Apart * crossed;
+        }
     }
 
     private static double Outside(double height, (double Highest, double Lowest) band) =>
         Math.Max(0, Math.Max(band.Highest - height, height - band.Lowest));
 
+    /// <summary>Points along a polyline, one <see cref="Step"/> apart.</summary>
     private static IEnumerable<(double X, double Y)> Sampled((double X, double Y)[] corners)
     {
         if (corners is []) yield break;
@@ -157,8 +161,13 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         yield return last;
         foreach ((double toX, double toY) in corners)
         {
-            for (double left; (left = Length(toX - last.X, toY - last.Y)) >= Step;)
-                yield return last = (double.Lerp(last.X, toX, Step / left), double.Lerp(last.Y, toY, Step / left));
+            double left = Length(toX - last.X, toY - last.Y);
+            while (left >= Step)
+            {
+                last = (double.Lerp(last.X, toX, Step / left), double.Lerp(last.Y, toY, Step / left));
+                yield return last;
+                left = Length(toX - last.X, toY - last.Y);
+            }
         }
     }
 
@@ -187,7 +196,8 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
             foreach ((double atX, double atY) in Sampled([(across, up), place.NearestTo(across, up)]).Skip(1))
             {
                 Place sample = new(atX - 1, atY - 4, 2, 8);
-                cost += Detour * (sample.OverlapsAny(labels) ? 4 : CountCovered(sample) > 0 ? 1 : 0);
+                if (sample.OverlapsAny(labels)) cost += 4 * Detour;
+                else if (CountCovered(sample) > 0) cost += Detour;
                 if (cost >= min) break;
             }
 

@@ -3,20 +3,21 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>The risk of an exposed start against how far the node is behind: the formula, and the simulated starts.
-/// </summary>
+/// <summary>Plots the risk that a node diverges after a start with the wrong software version (an exposed start), against how far it is behind: the formula as a line, and the simulated starts as marks.</summary>
 internal sealed record RiskPlot(RiskChart Chart) : ChartImage
 {
     private const double Rug = 18;
 
-    internal override IEnumerable<string> Footnotes =>
-    [
-        "Lines: the formula 1 − (1 − p)^chunks. Marks: simulated starts that were about equally far behind. Strokes: "
-            + "single starts that diverged (top) or did not (bottom).",
-        .. Chart.Lines.SelectMany(line => line.Marks).Any(mark => mark.Risk.IsCensored)
-            ? ["A hollow mark is a lower bound, as runs halted or ended first."]
-            : (string[])[],
-    ];
+    internal override IEnumerable<string> Footnotes
+    {
+        get
+        {
+            yield return "Lines: the formula 1 − (1 − p)^chunks. Marks: simulated starts that were about equally far "
+                + "behind. Strokes: single starts that diverged (top) or did not (bottom).";
+            if (Chart.Lines.SelectMany(line => line.Marks).Any(mark => mark.Risk.IsCensored))
+                yield return "A hollow mark is a lower bound, as runs halted or ended first.";
+        }
+    }
 
     private protected override double Paint(PlotCanvas canvas)
     {
@@ -38,6 +39,8 @@ internal sealed record RiskPlot(RiskChart Chart) : ChartImage
     private static void DrawLine(PlotCanvas canvas, RiskLine line, Scale x, Scale y)
     {
         Color color = PlotCanvas.ColorOf(line.Series.Colour);
+
+        // Each point of the formula is [seconds behind, risk in percent].
         canvas.Curve([.. line.Formula.Select(point => (x.At(point[0]), y.At(point[1])))], line.Series.Colour);
         foreach (double at in line.Diverged.Select(x.At)) canvas.Line(at, y.To, at, y.To + Rug, color, 1);
         foreach (double at in line.Others.Select(x.At)) canvas.Line(at, y.From - Rug, at, y.From, color, 1);

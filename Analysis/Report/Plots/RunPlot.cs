@@ -16,19 +16,17 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
 
     private const float Large = 30, Small = 19;
 
-    /// <summary>The key chapter, with the most important earlier one and the last one, unless they are close.</summary>
+    /// <summary>The moments to draw: the story's key event, the most important event before it, and the last one after it. Events within 1/30 of the run from the key event are left out.</summary>
     internal StoryEvent[] Moments
     {
         get
         {
             (StoryEvent key, IReadOnlyList<StoryEvent> all) = (Played.Story!.KeyEvent, Played.Story.Events);
             SimDuration apart = (Played.End - SimTime.Zero).Times(1, 30);
-            return [.. new[]
-            {
-                all.Where(storyEvent => storyEvent.ReportedAt + apart < key.ReportedAt).Reverse()
-                    .MinBy(storyEvent => storyEvent.Kind), key,
-                all.LastOrDefault(storyEvent => storyEvent.ReportedAt > key.ReportedAt + apart),
-            }.OfType<StoryEvent>()];
+            StoryEvent? before = all.Where(storyEvent => storyEvent.ReportedAt + apart < key.ReportedAt).Reverse()
+                .MinBy(storyEvent => storyEvent.Kind);
+            StoryEvent? after = all.LastOrDefault(storyEvent => storyEvent.ReportedAt > key.ReportedAt + apart);
+            return [.. new[] { before, key, after }.OfType<StoryEvent>()];
         }
     }
 
@@ -58,10 +56,10 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         int end = $"{headline} ".IndexOf(". ", StringComparison.Ordinal) + 1;
         double y = Paragraph(canvas, headline[..end], Edge, 22, Width - 2 * Edge, Large, Ink);
         y = Paragraph(canvas, headline[end..].TrimStart(), Edge, y + 2, Width - 2 * Edge, Small, Ink);
-        y = 26 + Paragraph(canvas, $"{key.Scenario}, {Played.Label ?? key.Set}"
+        string subtitle = $"{key.Scenario}, {Played.Label ?? key.Set}"
             + (Played.IsInFlowGo ? "" : ArmLabels.NotInFlowGo) + Invariant($", seed {key.Seed}: one simulated run of ")
-            + Strings.Count(Played.Nodes.Count, "node") + $". {Played.Story.TimeNote}",
-            Edge, y + 2, Width - 2 * Edge, Small, Soft);
+            + Strings.Count(Played.Nodes.Count, "node") + $". {Played.Story.TimeNote}";
+        y = 26 + Paragraph(canvas, subtitle, Edge, y + 2, Width - 2 * Edge, Small, Soft);
         NodeGlyphs glyphs = new(canvas, Played.Images);
         y = glyphs.Legend(Edge, Panels(canvas, glyphs, y) + 22, Small) + 36;
         TimeChart progress = Progress();
@@ -69,7 +67,7 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         return Math.Max(Width * 9 / 16, TimePlot.DrawPane(canvas, progress, (Edge, y, Width - 2 * Edge, height)));
     }
 
-    /// <summary>Draws the nodes at each moment, and returns where the captions end.</summary>
+    /// <summary>Draws a panel for each moment, and returns where the captions end. A panel has a block of nodes for each role, which a network partition splits into its sides.</summary>
     private double Panels(PlotCanvas canvas, NodeGlyphs glyphs, double top)
     {
         StoryEvent[] moments = Moments;
@@ -78,6 +76,8 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         PartitionPeriod?[] cuts =
             [.. moments.Select(
                 storyEvent => Played.Partitions.FirstOrDefault(cut => cut.During.Contains(storyEvent.ReportedAt)))];
+
+        // Shrink the cells until all roles fit, and each side of a partition has room for three.
         while (size > 2 && (roles.Sum(HeightOf) > GridHeight || cuts.Any(cut => 3 * size * cut?.Names.Length > width)))
             size--;
         double first = top + (cuts.Any(cut => cut is not null) ? 50 : 26);
@@ -100,11 +100,18 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
             foreach (Role role in roles)
             {
                 if (i == 0)
-                    canvas.Write(Invariant($"{Members(role, null, 0).Count()} {Strings.NameOf(role)}"),
+                {
+                    canvas.Write(Invariant($"{Members(role, cut: null, side: 0).Count()} {Strings.NameOf(role)}"),
                         Left - 14, y + size / 2, Alignment.MiddleRight, Small, Soft);
-                Cells(glyphs, moment, size, [.. columns.SelectMany((count, side) => Members(role, cuts[i], side)
-                    .Select((node, k) => (node, lefts[side] + (k % count + 0.5) * size,
-                        y + (Math.Floor((double)k / count) + 0.5) * size)))]);
+                }
+
+                IEnumerable<(int, double, double)> cells =
+                    from side in Enumerable.Range(0, columns.Length)
+                    from node in Members(role, cuts[i], side).Index()
+                    let column = node.Index % columns[side]
+                    let row = node.Index / columns[side]
+                    select (node.Item, lefts[side] + (column + 0.5) * size, y + (row + 0.5) * size);
+                Cells(glyphs, moment, size, [.. cells]);
                 y += HeightOf(role);
             }
 
@@ -113,13 +120,20 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
 
         return end;
 
-        // Each side gets two columns, and a share of the others.
-        int[] Columns(PartitionPeriod? cut) => cut is null ? [(int)(width / size)] : [.. cut.Names.Select((_, side) =>
-            2 + Math.Max(0, (int)(width / size) + 1 - 3 * cut.Names.Length) * cut.Sides.Count(number => number == side)
-                / cut.Sides.Length)];
+        // Each side gets two columns, and of the spare ones a share by its number of nodes.
+        int[] Columns(PartitionPeriod? cut)
+        {
+            int total = (int)(width / size);
+            if (cut is null) return [total];
+            int spare = Math.Max(0, total + 1 - 3 * cut.Names.Length);
+            return [.. cut.Names.Select((_, side) =>
+                2 + spare * cut.Sides.Count(number => number == side) / cut.Sides.Length)];
+        }
 
-        double HeightOf(Role role) => RoleGap + Math.Max(Small, size * cuts.Max(cut => Columns(cut)
-            .Select((count, side) => (Members(role, cut, side).Count() + count - 1) / count).Max()));
+        double HeightOf(Role role) => RoleGap + Math.Max(Small, size * cuts.Max(cut => RowCount(role, cut)));
+
+        int RowCount(Role role, PartitionPeriod? cut) =>
+            Columns(cut).Select((count, side) => (Members(role, cut, side).Count() + count - 1) / count).Max();
     }
 
     private IEnumerable<int> Members(Role role, PartitionPeriod? cut, int side) => Enumerable

@@ -8,6 +8,7 @@ internal sealed class Scale
 {
     private static readonly Color Grid = Color.FromHex("#dde1e7");
 
+    /// <summary>The values at the two ends; their logarithms on a logarithmic axis.</summary>
     private readonly double low, high;
     private readonly bool isLog;
 
@@ -18,12 +19,15 @@ internal sealed class Scale
         (From, To, this.isLog) = (from, to, isLog);
         double[] all = [.. values.Select(Bent).DefaultIfEmpty()];
         (double min, double max) = (all.Min(), all.Max());
+
+        // If all values are equal, the axis reaches from 0 to them, or to 1.
         if (max - min <= 1e-9 * Math.Abs(max))
             (min, max) = (Math.Min(0, min), max == 0 ? 1 : Math.Max(0, max));
         (low, high) = (min - room * (max - min), max + room * (max - min));
         IsSigned = min < 0;
     }
 
+    /// <summary>The pixel of the low end. For a vertical axis that is the bottom, which has the larger y.</summary>
     public double From { get; }
 
     public double To { get; }
@@ -32,6 +36,7 @@ internal sealed class Scale
 
     public static string TextOf(double value) => Html.LevelAxis.TextOf(value);
 
+    /// <summary>The pixel of a value, clamped to the axis.</summary>
     public double At(double value) => From + (To - From) * Math.Clamp((Bent(value) - low) / (high - low), 0, 1);
 
     /// <summary>The pixels of a range. An open end reaches the end of the axis.</summary>
@@ -42,14 +47,14 @@ internal sealed class Scale
     public (double From, double To)? IntervalOf(Mark mark) =>
         mark is { Low: null, High: null } ? null : Between(mark.Low, mark.High);
 
-    /// <summary>Round values that are at least some pixels apart, and at least two.</summary>
+    /// <summary>Round values that are about some pixels apart. On a linear axis they move closer until there are two.</summary>
     public double[] Ticks(double apart)
     {
         for (double count = Math.Abs(To - From) / apart; ; count++)
         {
-            double[] ticks = isLog ? Powers(count)
-                : [.. ValueAxis.Round(IsSigned ? low : Math.Max(0, low), high, count)];
-            if (ticks.Length > 1 || isLog) return ticks;
+            if (isLog) return Powers(count);
+            double[] ticks = [.. ValueAxis.Round(IsSigned ? low : Math.Max(0, low), high, count)];
+            if (ticks.Length > 1) return ticks;
         }
     }
 
@@ -57,7 +62,9 @@ internal sealed class Scale
     /// <param name="width">The room for the label, around the middle of the axis.</param>
     public double DrawAcross(PlotCanvas canvas, string label, double top, double bottom, double width)
     {
-        foreach (double tick in Ticks(Math.Max(70, 24 + Ticks(70).Max(tick => PlotCanvas.WidthOf(TextOf(tick))))))
+        const double MinSpacing = 70;
+        double widestLabel = Ticks(MinSpacing).Max(tick => PlotCanvas.WidthOf(TextOf(tick)));
+        foreach (double tick in Ticks(Math.Max(MinSpacing, 24 + widestLabel)))
         {
             canvas.Line(At(tick), top, At(tick), bottom + 6, Grid, 1.5f);
             canvas.Write(TextOf(tick), At(tick), bottom + 8, Alignment.UpperCenter);

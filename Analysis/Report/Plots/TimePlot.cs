@@ -3,7 +3,7 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Directly labelled lines over time.</summary>
+/// <summary>Draws charts of lines over time, with the labels beside the lines. A band is a shaded period, a zone is a shaded range of values, and a strip is a row of periods below the lines.</summary>
 /// <param name="Charts">They stand one below the other.</param>
 internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Charts) : ChartImage
 {
@@ -33,6 +33,7 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
         DrawShades(canvas, chart, x, y);
         foreach (TimeLine line in chart.Lines)
         {
+            // Each point is [seconds, value].
             (double X, double Y)[] corners =
                 [.. line.Points.Select(point => (x.At(point[0]), y.At(Cut(chart, point))))];
             labels.Avoid(corners);
@@ -113,7 +114,8 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
     {
         if (pen.Colour is { } set) canvas.Curve(corners, set);
         else if (pen == Pen.Chain || pen == Pen.Idle) canvas.Path(corners, NodeGlyphs.Soft, 1.5f);
-        else canvas.Path(corners, pen == Pen.OldImage ? OldImage : InkOf(pen), pen == Pen.Sealed ? 3 : 7);
+        else if (pen == Pen.Sealed) canvas.Path(corners, InkOf(pen), width: 3);
+        else canvas.Path(corners, pen == Pen.OldImage ? OldImage : InkOf(pen), width: 7);
     }
 
     private static void DrawMark(PlotCanvas canvas, double x, double y, Pen pen)

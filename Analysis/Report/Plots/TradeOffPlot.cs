@@ -4,11 +4,11 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>A panel for each pair of metrics and each condition. What a point cannot show is listed below it.</summary>
-/// <param name="Charts">At least one.</param>
+/// <summary>Scatter plots of the sets by two metrics, with a panel for each pair of metrics and each condition. Caveats and problems are listed below the panels.</summary>
+/// <param name="Charts">One for each pair of metrics; at least one.</param>
 internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
 {
-    /// <summary>If the sets' names have more letters in all, they would hide the points, which get numbers.</summary>
+    /// <summary>Longer names would hide the points, which then get numbers instead.</summary>
     private const int MaxLetters = 130;
 
     private TradeView[] Views => [.. ByCondition.SelectMany(views => views)];

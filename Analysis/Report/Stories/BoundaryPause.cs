@@ -27,6 +27,7 @@ internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline timeline, Dis
         }
     }
 
+    /// <summary>Whether execution nodes had stopped or paused for a drain by the end of the pause.</summary>
     private bool IsDrained => timeline.Events.Any(entry => entry.Kind is TimelineEventKind.Draining
         && entry.At <= pause.During.Until && (DrainStep)entry.Value is DrainStep.Stopped or DrainStep.Paused);
 
@@ -38,6 +39,7 @@ internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline timeline, Dis
     /// <summary>The starts within the pause at which a role's nodes have another image than before.</summary>
     private IEnumerable<TimelineEvent> Switches(Role role) =>
         from start in timeline.Events
+        // The value of such an event is the image that the node runs.
         where start.Kind is TimelineEventKind.Runs && spec.Nodes[start.Node].Role == role
         group start by start.Node into starts
         from pair in starts.Zip(starts.Skip(1))

@@ -12,24 +12,26 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
 {
     /// <summary>How many blocks after their start a cold-start bug struck some nodes, as in <c>3 to 5 blocks </c>;
     /// otherwise empty.</summary>
-    public static string Age(IEnumerable<DivergenceCase> cases) =>
-        cases.Select(nodeCase => nodeCase.Divergence!.Trigger)
-            .Where(bug => bug?.When is ProcessAge.Cold).Select(bug => bug!.Blocks).Distinct().Order().ToArray() switch
+    public static string Age(IEnumerable<DivergenceCase> cases)
+    {
+        var blockCounts = cases.Select(nodeCase => nodeCase.Divergence!.Trigger)
+            .Where(bug => bug?.When is ProcessAge.Cold).Select(bug => bug!.Blocks).Distinct().Order().ToArray();
+        return blockCounts switch
         {
             [] => "",
             [var only] => $"{Strings.Count((int)only, "block")} ",
             [var min, .., var max] => Invariant($"{min} to {max} blocks "),
         };
+    }
 
-    /// <summary>The occasion, which is the same for all nodes that share an event.</summary>
+    /// <summary>The circumstances of a case: the kind of start, the image, and what triggered any bug. Nodes with the same text share an event.</summary>
     public string Describe(DivergenceCase nodeCase)
     {
         BugTrigger? bug = nodeCase.Divergence?.Trigger;
-        string[] conditions = [.. ((string?[])
-        [
-            bug?.When is ProcessAge.Warm ? "with a warm cache" : null, bug?.IsByChance is true ? "by chance" : null,
-            bug?.IsNodeSpecific is true ? "through a bug that only some nodes have" : null,
-        ]).OfType<string>()];
+        List<string> conditions = [];
+        if (bug?.When is ProcessAge.Warm) conditions.Add("with a warm cache");
+        if (bug?.IsByChance is true) conditions.Add("by chance");
+        if (bug?.IsNodeSpecific is true) conditions.Add("through a bug that only some nodes have");
         if (bug?.When is ProcessAge.Cold)
         {
             CaseKind start = nodeCase.Kind.Traits().IsRejoin ? nodeCase.Kind : CaseKind.Restart;
@@ -38,12 +40,13 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
 
         string image = ImageAtDivergence(nodeCase);
         bool isLatent = image != nodeCase.Image && nodeCase.Exposure is null;
-        return string.Join(
-            ", ", [.. conditions, isLatent ? $"on image {image}, whose bug image {nodeCase.Image} had too"
-            : $"{nodeCase.Kind.Traits().OfOne} image {nodeCase.Image}{(bug is null ? Rules(nodeCase) : "")}"]);
+        if (isLatent) conditions.Add($"on image {image}, whose bug image {nodeCase.Image} had too");
+        else if (bug is null) conditions.Add($"{nodeCase.Kind.Traits().OfOne} image {nodeCase.Image}{Rules(nodeCase)}");
+        else conditions.Add($"{nodeCase.Kind.Traits().OfOne} image {nodeCase.Image}");
+        return string.Join(", ", conditions);
     }
 
-    /// <summary>The occasion of a node's last start, if that was refused; otherwise null. It opened no case.</summary>
+    /// <summary>The circumstances of a node's last start, if that was refused; otherwise null. Such a start is in no case.</summary>
     public string? RefusedStart(string node, RecordedTimeline timeline)
     {
         TimelineEvent last = timeline.Events.LastOrDefault(entry =>

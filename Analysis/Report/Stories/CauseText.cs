@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The wording of the causes of stalls.</summary>
+/// <summary>The wording of the causes of stalls. A <see cref="Blocker"/> is a diagnosed cause with its block and nodes, and its <c>Row</c> has the texts for that cause.</summary>
 internal static class CauseText
 {
     /// <summary>The cause as a noun phrase, for counts.</summary>
@@ -30,12 +30,16 @@ internal static class CauseText
     }
 
     /// <summary>A sentence on what each node did, after a space; empty without nodes.</summary>
-    public static string Nodes(Blocker blocker, StoryWords words) => blocker.Nodes.Count == 0 ? "" : " "
-        + StoryWords.Sentence(TimePrefix(blocker) + string.Join("; ",
+    public static string Nodes(Blocker blocker, StoryWords words)
+    {
+        if (blocker.Nodes.Count == 0) return "";
+        IEnumerable<string> clauses =
             from node in blocker.Nodes
             group node.Name by (node.How, Image: DependsOnImage(node.How) ? node.Image : null) into same
-            select words.Clause([.. same],
-                Predicate(same.Key.How) + (same.Key.Image is { } image ? $" (image {image})" : ""))));
+            let imageNote = same.Key.Image is { } image ? $" (image {image})" : ""
+            select words.Clause([.. same], Predicate(same.Key.How) + imageNote);
+        return " " + StoryWords.Sentence(TimePrefix(blocker) + string.Join("; ", clauses));
+    }
 
     public static string WhyKeyless(KeyLack lack) => lack switch
     {

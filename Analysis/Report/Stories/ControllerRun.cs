@@ -32,7 +32,7 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     {
         get
         {
-            // After a change, the rest of the run shows what the new settings do.
+            // The recovery is complete once the schedule has held for some views.
             if (RecoveryStart + run[Recovery.Time.Name] is not { } at) return null;
             ulong view = ViewAt(at) + Recovery.HoldViews;
             return Rows.LastOrDefault(row => row.View <= view && double.IsFinite(row.EnteredSeconds));
@@ -43,11 +43,7 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     public IReadOnlyList<FaultSpan> Faults => field ??= [.. InjectedFaults().Distinct().Concat(Outages())];
 
     /// <summary>The controller's gains as text, such as <c>KP 2, KI 0.6, KD 3</c>.</summary>
-    public string Gains => run.Views.Settings
-        .Select(setting => !setting.IsEnabled ? "cruise control disabled"
-            : setting.IsOwnRule ? "own controller, no PID terms"
-            : Invariant($"KP {setting.Kp}, KI {setting.Ki}, KD {setting.Kd}"))
-        .Distinct().ToArray() switch
+    public string Gains => run.Views.Settings.Select(DescribeGains).Distinct().ToArray() switch
     {
         [] => "",
         [var only] => only,
@@ -69,6 +65,13 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
         });
     }
 
+    private static string DescribeGains(ControllerSetting setting) => setting switch
+    {
+        { IsEnabled: false } => "cruise control disabled",
+        { IsOwnRule: true } => "own controller, no PID terms",
+        _ => Invariant($"KP {setting.Kp}, KI {setting.Ki}, KD {setting.Kd}"),
+    };
+
     private IEnumerable<FaultSpan> InjectedFaults()
     {
         if (spec is null) return [];
@@ -76,23 +79,29 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
         double end = run.Halted is not null ? double.PositiveInfinity
             : Rows.LastOrDefault(row => double.IsFinite(row.EnteredSeconds)).EnteredSeconds;
         Window always = new(SimTime.Zero, SimTime.Never);
-        return
-            from fault in spec.NodeFaults.Where(nodeFault => nodeFault.Nodes.Members.Length > 0)
-                .Select(nodeFault =>
-                    (nodeFault.During, Text: $"{nodeFault.Effect.Wording.Label} of {Nodes(nodeFault.Nodes)}"))
-                .Concat(spec.LinkFaults.Select(linkFault => (linkFault.During, Text: linkFault.Label)))
-                .Concat(spec.Liars.Select(behaviour => (During: always, Text: $"Byzantine: {Nodes(behaviour.Nodes)}")))
-            let start = fault.During.From.TotalSeconds
-            let stop = fault.During.Until.TotalSeconds
-            let until = fault.During.Until == SimTime.Never ? Last + int.MaxValue : ViewAt(stop)
-            where start <= end
-            select new FaultSpan(ViewAt(start), until, fault.Text + (fault.During == always ? ""
-                : fault.During.Until == SimTime.Never ? Invariant($" from {start:0.#} s")
-                : Invariant($", {start:0.#} to {stop:0.#} s")));
+        (Window During, string Text)[] faults =
+        [
+            .. spec.NodeFaults.Where(fault => fault.Nodes.Members.Length > 0)
+                .Select(fault => (fault.During, $"{fault.Effect.Wording.Label} of {Nodes(fault.Nodes)}")),
+            .. spec.LinkFaults.Select(fault => (fault.During, fault.Label)),
+            .. spec.Liars.Select(behaviour => (always, $"Byzantine: {Nodes(behaviour.Nodes)}")),
+        ];
+        return faults.Where(fault => fault.During.From.TotalSeconds <= end)
+            .Select(fault => SpanOf(fault.During, fault.Text));
+
+        FaultSpan SpanOf(Window during, string text)
+        {
+            (double start, double stop) = (during.From.TotalSeconds, during.Until.TotalSeconds);
+            if (during.Until != SimTime.Never)
+                return new(ViewAt(start), ViewAt(stop), Invariant($"{text}, {start:0.#} to {stop:0.#} s"));
+            string since = during == always ? "" : Invariant($" from {start:0.#} s");
+            return new(ViewAt(start), Last + int.MaxValue, text + since);
+        }
 
         static string Nodes(NodeSet nodes) => Strings.Count(nodes.Members.Length, "node");
     }
 
+    /// <summary>A span for each stretch of views with the same number of offline nodes.</summary>
     private IEnumerable<FaultSpan> Outages()
     {
         if (spec is { Outages: null, Upgrade: null }) yield break;
@@ -103,8 +112,8 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
             if (row.Offline is { } offline && offline != count)
             {
                 if (span is not null) yield return span;
-                (count, span) = (offline,
-                    offline == 0 ? null : new FaultSpan(row.View, row.View, Invariant($"{offline} offline")));
+                count = offline;
+                span = offline == 0 ? null : new FaultSpan(row.View, row.View, Invariant($"{offline} offline"));
             }
 
             if (span is not null) span = span with { Until = row.View };

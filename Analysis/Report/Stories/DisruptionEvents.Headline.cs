@@ -7,6 +7,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
+/// <remarks>This part writes the headline: a few sentences on what went wrong in one run, and why. The fields, the events and the terms "disruption" and "main disruption" are in DisruptionEvents.cs.</remarks>
 internal sealed partial class DisruptionEvents
 {
     public string Headline => string.Join(' ', Outcomes()
@@ -31,6 +32,23 @@ internal sealed partial class DisruptionEvents
         }
     }
 
+    private bool LeadsWithDivergence => diverged.Length > 0 && (Main is null || !IsSevere(Main));
+
+    /// <summary>When the first incorrect result was sealed, and its block; null for none.</summary>
+    private (SimTime At, ulong Block)? FirstIncorrectSeal
+    {
+        get
+        {
+            if (timeline.Events.FindAll(entry => entry.Kind is TimelineEventKind.IncorrectSeal) is [var first])
+                return (first.At, first.Block);
+            if (run.Divergence is { WrongSealAt: { } at, Heights.FirstIncorrectSeal: { } block }) return (at, block);
+            return null;
+        }
+    }
+
+    private bool IsInHeadline(Disruption disruption) =>
+        !IsHalted && (disruption == Main || disruption == Array.Find(Disruptions, IsPlanned));
+
     /// <summary>What happened: every symptom, the gravest first, and then what else a reader must know.</summary>
     private IEnumerable<string> Outcomes()
     {
@@ -47,12 +65,7 @@ internal sealed partial class DisruptionEvents
                 + (symptom.Cause is { } cause && namedCauses.Add(cause.Cause) ? $"{CauseText.Because(cause)}." : ".");
         }
 
-        string[] consequences = [.. symptoms
-            .Where(symptom => symptom is { IsConsequence: true, FollowsDivergence: false })
-            .GroupBy(symptom => symptom.Kind.Row().Stage is not null)
-            .SelectMany(same => same.Key && same.Count() > 1
-                ? [Joined(same.Select(symptom => symptom.Kind.Row().Stage!), "and") + " stalled"]
-                : same.Select(PlainClause))];
+        string[] consequences = [.. ListConsequences()];
         if (consequences is not []) yield return $"As a result, {Joined(consequences, "and")}.";
         if (Divergence() is { } divergence) yield return divergence;
         if (IsHalted) yield break;
@@ -60,6 +73,14 @@ internal sealed partial class DisruptionEvents
         if (Main is { } longest && IsReportedAsStall(longest) && !IsSevere(longest) && !IsPlanned(longest))
             yield return DescribeStall(longest);
     }
+
+    /// <summary>Clauses on the symptoms that follow from others. The stalls of several stages share one.</summary>
+    private IEnumerable<string> ListConsequences() => symptoms
+        .Where(symptom => symptom is { IsConsequence: true, FollowsDivergence: false })
+        .GroupBy(symptom => symptom.Kind.Row().Stage is not null, (areStalls, same) => areStalls && same.Count() > 1
+            ? [Joined(same.Select(symptom => symptom.Kind.Row().Stage!), "and") + " stalled"]
+            : same.Select(PlainClause))
+        .SelectMany(clauses => clauses);
 
     private string DescribeStall(Disruption stall)
     {
@@ -126,7 +147,7 @@ internal sealed partial class DisruptionEvents
             (SymptomKind.Halt, { During.Until: null } halt) => $"{clause} at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { } halt) => $"{clause} for {Length(halt)}",
             ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) when symptom.Cause is null =>
-                $"{clause}: {CauseText.Name(default)}",
+                $"{clause}: {CauseText.Name(StallCause.NotIdentified)}",
             (SymptomKind.IncorrectSeal, _) when FirstIncorrectSeal is var (_, block) =>
                 Invariant($"{clause} for block {block}"),
             (SymptomKind.Overload, _) when run.Health!.Overloads[0] is var largest =>
@@ -135,18 +156,27 @@ internal sealed partial class DisruptionEvents
                 $"{clause} ({CrashText.Crashes(symptom, words.Nodes(symptom.Nodes, Naming.Short))})",
             (SymptomKind.NodesBehind or SymptomKind.StuckNodes, _) =>
                 $"{clause} ({words.Nodes(symptom.Nodes, Naming.Short)})",
-            (SymptomKind.OffSchedule, _) when ScheduleSymptom.FindEpochError(run) is { } missed =>
-                $"{clause}: it ended {FormattedValue.Duration(missed.Magnitude)} "
-                + $"{(missed.Value > 0 ? "late" : "early")}, and cruise control "
-                + $"{LiveChangeEvents.StateOfCruiseControl(spec)}",
-            (SymptomKind.OffSchedule, _) when ScheduleDrift.Compute([run]) is { } drift =>
-                $"{clause}: views were {MetricFormatter.Percent(Math.Abs(drift))} too "
-                + $"{(drift > 0 ? "long" : "short")}, and "
-                + $"cruise control {LiveChangeEvents.StateOfCruiseControl(spec)}",
-            (SymptomKind.OffSchedule, _) when symptom.ErrorSeconds is { } error => $"{clause}: "
-                + $"it was still {FormattedValue.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")} at the "
-                + $"end",
+            (SymptomKind.OffSchedule, _) => clause + DescribeScheduleError(symptom),
             _ => clause,
         };
+    }
+
+    /// <summary>How far the run was off schedule, after a colon; empty if that is not known.</summary>
+    private string DescribeScheduleError(RunSymptom symptom)
+    {
+        if (ScheduleSymptom.FindEpochError(run) is { } missed)
+            return $": it ended {FormattedValue.Duration(missed.Magnitude)} {Side(missed.Value)}, {CruiseControl()}";
+        if (ScheduleDrift.Compute([run]) is { } drift)
+        {
+            string direction = drift > 0 ? "long" : "short";
+            return $": views were {MetricFormatter.Percent(Math.Abs(drift))} too {direction}, {CruiseControl()}";
+        }
+
+        if (symptom.ErrorSeconds is not { } error) return "";
+        return $": it was still {FormattedValue.Duration(Math.Abs(error))} {Side(error)} at the end";
+
+        string CruiseControl() => $"and cruise control {LiveChangeEvents.StateOfCruiseControl(spec)}";
+
+        static string Side(double lateness) => lateness > 0 ? "late" : "early";
     }
 }

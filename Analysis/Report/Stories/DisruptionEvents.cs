@@ -9,8 +9,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The headline of a run's story, and its events on what went wrong. A disruption is a period in which
-/// something blocked a stage of the pipeline. It is a stall only if that stage made no progress.</summary>
+/// <summary>A run's story on what went wrong: its disruptions, diverged and stuck nodes, and its end. A disruption is a period in which something blocked a stage of the pipeline. It is a stall only if that stage made no progress, and severe if it caused a symptom. DisruptionEvents.Headline.cs writes the headline.</summary>
 internal sealed partial class DisruptionEvents(
     RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
@@ -19,11 +18,11 @@ internal sealed partial class DisruptionEvents(
     private readonly DivergenceCase[] diverged = [.. (run.Divergence?.Cases ?? [])
         .Where(nodeCase => nodeCase.Divergence is not null).OrderBy(nodeCase => nodeCase.Divergence!.At)];
 
-    /// <inheritdoc cref="RunStory.View"/>
+    /// <summary>The view in which the main problem began; null without one.</summary>
     public ulong? View => Main?.View ?? diverged.Min(nodeCase => (ulong?)timeline.Views.After(nodeCase.Divergence!.At))
         ?? run.Health?.Overloads.Min(overload => (ulong?)timeline.Views.After(overload.During.From));
 
-    /// <inheritdoc cref="RunStory.CollectionStalls"/>
+    /// <summary>The periods that the story reports as stalls of collection.</summary>
     public Outage[] CollectionStalls => [.. Disruptions
         .Where(disruption => disruption.Stage is StalledStage.Collection && IsReportedAsStall(disruption))
         .Select(disruption => disruption.During)];
@@ -49,21 +48,11 @@ internal sealed partial class DisruptionEvents(
 
     /// <summary>If an execution fork halts finalization, the temporary stalls that it caused first. A few blocks are
     /// finalized after each.</summary>
-    private Disruption[] ForkStalls =>
-        Main is { Stage: StalledStage.Finalization, During.Until: null, Obstacle: var fork }
-        && fork.Cause is StallCause.ExecutionFork
-            ? Array.FindAll(Disruptions, disruption => disruption is { During.Until: not null, WasDiagnosed: false }
-                && (disruption.Stage, disruption.Obstacle.Cause, disruption.Obstacle.Height) == (Main.Stage,
-                    fork.Cause, fork.Height))
+    private Disruption[] ForkStalls => Main is { Stage: StalledStage.Finalization, During.Until: null } halt
+        && halt.Obstacle is { Cause: StallCause.ExecutionFork } fork
+            ? Array.FindAll(Disruptions, other => other is { During.Until: not null, WasDiagnosed: false }
+                && (other.Stage, other.Obstacle.Cause, other.Obstacle.Height) == (halt.Stage, fork.Cause, fork.Height))
             : [];
-
-    private (SimTime At, ulong Block)? FirstIncorrectSeal =>
-        timeline.Events.FindAll(entry => entry.Kind is TimelineEventKind.IncorrectSeal) is [var first]
-        ? (first.At, first.Block)
-        : run.Divergence is { WrongSealAt: { } at, Heights.FirstIncorrectSeal: { } block } ? (at, block)
-        : null;
-
-    private bool LeadsWithDivergence => diverged.Length > 0 && (Main is null || !IsSevere(Main));
 
     public IEnumerable<StoryEvent> All() =>
     [
@@ -107,9 +96,6 @@ internal sealed partial class DisruptionEvents(
             Series = new EventSeries($"stalls of {Strings.NameOf(stall.Stage)}", IsPartial: true),
             Outcome = OutcomeOf(stall),
         };
-
-    private bool IsInHeadline(Disruption disruption) =>
-        !IsHalted && (disruption == Main || disruption == Array.Find(Disruptions, IsPlanned));
 
     /// <summary>The clause on a stall's length; null unless the Answer quotes it and the headline does not.</summary>
     private string? OutcomeOf(RunStall? stall) =>
@@ -160,25 +146,24 @@ internal sealed partial class DisruptionEvents(
 
     private bool IsAtBoundary(Disruption disruption) => StallOf(disruption) is { IsAtBoundary: true };
 
+    /// <summary>The events for a disruption's start, for its cause if that was seen later, and for its end.</summary>
     private IEnumerable<StoryEvent> Describe(Disruption disruption)
     {
         bool isMain = disruption == ForkStalls.FirstOrDefault(Main);
         if (disruption == Main && ForkStalls is not [])
         {
-            yield return new StoryEvent(disruption.During.From,
-                StoryEventKind.Trouble, "Leaders that still run finalize "
-                + Invariant(
-                    $"up to block {timeline.Finalized.At(disruption.During.From)}, as two consecutive views suffice. ")
+            long last = timeline.Finalized.At(disruption.During.From);
+            yield return new StoryEvent(disruption.During.From, StoryEventKind.Trouble,
+                Invariant($"Leaders that still run finalize up to block {last}, as two consecutive views suffice. ")
                 + "Then finalization halts.");
             yield break;
         }
 
         if (IsFurtherCause(disruption))
         {
-            yield return new StoryEvent(disruption.IsStall ? disruption.During.From : disruption.SeenAt,
-                StoryEventKind.Detail,
-                $"{disruption.Stage} is also held "
-                    + $"up{CauseText.Because(disruption.Obstacle)}.{CauseText.Nodes(disruption.Obstacle, words)}")
+            SimTime at = disruption.IsStall ? disruption.During.From : disruption.SeenAt;
+            string why = $"{CauseText.Because(disruption.Obstacle)}.{CauseText.Nodes(disruption.Obstacle, words)}";
+            yield return new StoryEvent(at, StoryEventKind.Detail, $"{disruption.Stage} is also held up{why}")
             {
                 Nodes = [.. disruption.Obstacle.Nodes.Select(node => node.Name)],
                 ReportedAt = disruption.SeenAt,
@@ -186,17 +171,13 @@ internal sealed partial class DisruptionEvents(
             yield break;
         }
 
-        bool isLongestOfStage = !IsShort(disruption)
-            && disruption == Disruptions.Where(other => other.Stage == disruption.Stage).MaxBy(other => other.Held);
-        bool isQuoted = QuotedStalls.Contains(StallOf(disruption));
-        bool isNotable = IsSevere(disruption) || IsPlanned(disruption) || isQuoted || isLongestOfStage;
-        StoryEventKind kind = isNotable ? StoryEventKind.Trouble : StoryEventKind.Detail;
-        // A shortened story must keep the pause that the Answer quotes, so that ranks above the plan's steps.
-        if (IsPlanned(disruption) && isQuoted) kind = StoryEventKind.Outcome;
-        if (isMain || PrecedesMain(disruption)) kind = StoryEventKind.Cause;
+        StoryEventKind kind = KindOf(disruption, isMain);
+
+        // If the end gets no event of its own, the start gives the length.
         bool hasEnd = disruption == Main || IsSevere(disruption) || !disruption.HasLength;
         (string begins, string ends) =
             Effect(disruption, hasLength: !isMain && !hasEnd && disruption.During.Until is not null);
+
         // A cause that was first seen well into the stall did not begin it, so it gets an event of its own.
         bool isSeenLater = disruption.SeenAt > disruption.During.From + Causes.StallTracker.Onset.Times(3, 2);
         string planned = disruption.Obstacle.Cause is StallCause.LateVerifiers
@@ -230,6 +211,19 @@ internal sealed partial class DisruptionEvents(
         };
     }
 
+    private StoryEventKind KindOf(Disruption disruption, bool isMain)
+    {
+        if (isMain || PrecedesMain(disruption)) return StoryEventKind.Cause;
+        bool isQuoted = QuotedStalls.Contains(StallOf(disruption));
+
+        // A shortened story must keep the pause that the Answer quotes, so that ranks above the plan's steps.
+        if (IsPlanned(disruption) && isQuoted) return StoryEventKind.Outcome;
+        bool isLongestOfStage = !IsShort(disruption)
+            && disruption == Disruptions.Where(other => other.Stage == disruption.Stage).MaxBy(other => other.Held);
+        bool isNotable = IsSevere(disruption) || IsPlanned(disruption) || isQuoted || isLongestOfStage;
+        return isNotable ? StoryEventKind.Trouble : StoryEventKind.Detail;
+    }
+
     private string Reason(Disruption disruption)
     {
         if (!IsPlanned(disruption)) return $"{CauseText.Because(disruption.Obstacle)}.";
@@ -240,6 +234,7 @@ internal sealed partial class DisruptionEvents(
     {
         if (IsPlanned(disruption) && new BoundaryPause(spec, timeline, disruption).Awaited is [_, ..] nodes)
             return words.Names(nodes);
+        // If verifiers refuse a chunk, the nodes that computed its result are not highlighted.
         return [.. disruption.Obstacle.Nodes.Where(node => node.How is not NodeStallState.Result
             || disruption.Obstacle.Cause is not StallCause.RefusedChunk).Select(node => node.Name)];
     }
@@ -288,15 +283,15 @@ internal sealed partial class DisruptionEvents(
     }
 
     /// <summary>An event for each role and cause. It gives the first block, and each node's own time.</summary>
-    private IEnumerable<StoryEvent> Divergences() => diverged.GroupBy(nodeCase => (nodeCase.Role, Occasion(nodeCase)))
-        .Select((same, i) =>
+    private IEnumerable<StoryEvent> Divergences() =>
+        diverged.GroupBy(nodeCase => (nodeCase.Role, Occasion: Occasion(nodeCase))).Select((same, i) =>
     {
         NodeDivergence first = same.First().Divergence!;
         string[] all = [.. same.Select(nodeCase => nodeCase.Node).Distinct()];
         (DivergenceCase[] together, string later) = words.Split(
             same, found => (found.Node, found.Divergence!.At), found => found.Divergence!.Height == first.Height);
         string[] firstNodes = [.. together.Select(nodeCase => nodeCase.Node)];
-        string occasion = CaseText.Age(together) + same.Key.Item2;
+        string occasion = CaseText.Age(together) + same.Key.Occasion;
         string text =
             Sentence(words.Clause(firstNodes, Invariant($"diverge at block {first.Height}, {occasion}")) + later);
         string detection = first.DetectedAt - first.At is not { TotalSeconds: var after } ? " Never detected."
@@ -365,9 +360,8 @@ internal sealed partial class DisruptionEvents(
             return new StoryEvent(timeline.EndedAt, StoryEventKind.Outcome, "The run ends without a finalized block.");
         string text = Invariant($"The run ends with block {timeline.Finalized.Last} finalized")
             + (run.FinalizedBlocks is null ? Invariant($" and block {timeline.Sealed.Last} sealed.") : ".");
-        string? delays = RunDelays.Find(run).Select(delay => delay.Clause).ToArray() is [_, ..] clauses
-            ? Strings.Listed(clauses)
-            : null;
+        string[] clauses = [.. RunDelays.Find(run).Select(delay => delay.Clause)];
+        string? delays = clauses is [] ? null : Strings.Listed(clauses);
         return new StoryEvent(timeline.EndedAt, StoryEventKind.Progress,
             delays is null ? text : $"{text} In all, {delays}.")
         { Block = (ulong)timeline.Finalized.Last, Gist = text, Outcome = delays };

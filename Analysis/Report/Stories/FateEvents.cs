@@ -3,12 +3,11 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The events of a run's story on the nodes that its scenario singles out, and on missing beacon keys.
-/// </summary>
+/// <summary>The events of a run's story on the fates of nodes that were offline, restored, late, new or leaving, and on missing beacon keys.</summary>
 /// <remarks>Switchovers, divergences and stuck nodes have events of their own.</remarks>
 internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, StoryWords words)
 {
-    /// <summary>A group with more times, or with random ones, has only one event.</summary>
+    /// <summary>A group of fates at more distinct times, or at random ones, gets only one event.</summary>
     private const int MaxTimes = 4;
 
     public IEnumerable<StoryEvent> All() =>
@@ -45,9 +44,12 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
         // Each node has its own time, unless some had the event more than once.
         (NodeFate[] firstFates, string later) = nodes.Length < same.Length ? (same, until)
             : words.Split(same, fate => (fate.Node, TimeOf(fate)!.Value), _ => true);
-        string? ending = EndingOf(same), others = firstFates.Length < same.Length ? "they " : "";
-        string text = words.Clause([.. firstFates.Select(fate => fate.Node).Distinct()], Predicate(same[0])) + later
-            + (ending is null ? "" : $", and {others}{(nodes is [_] ? Strings.Singular(ending) : ending)}");
+        string text = words.Clause([.. firstFates.Select(fate => fate.Node).Distinct()], Predicate(same[0])) + later;
+        if (EndingOf(same) is { } ending)
+        {
+            string subject = firstFates.Length < same.Length ? "they " : "";
+            text += $", and {subject}{(nodes is [_] ? Strings.Singular(ending) : ending)}";
+        }
 
         // The return of a node that then diverges or gets stuck is minor, as that has an event of its own.
         bool isMinor = same[0].IsRandom || same[0].Ending >= FateEnding.Repaired;
@@ -83,10 +85,11 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
         _ => null,
     };
 
+    /// <summary>For instance <c> in 12 s</c>; empty under time compression, which distorts that time.</summary>
     private string CatchUp(NodeFate[] same) => run.Clock is not null ? ""
         : FateText.CatchUp([.. same.Select(fate => fate.CatchUp?.TotalSeconds).OfType<double>()]).Text;
 
-    /// <summary>A node that lacks the keys of several epochs for one reason has one event.</summary>
+    /// <summary>Events on missing beacon keys. A node that lacks those of several epochs for one reason has one event. The timeline stores the epoch as the value, and the reason as the block.</summary>
     private IEnumerable<StoryEvent> Keyless() =>
         from ofNode in timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Keyless)
             .GroupBy(entry => (entry.Node, Why: (KeyLack)entry.Block))

@@ -33,9 +33,14 @@ internal sealed class FateText
     /// <summary>Whether it leaves out the times, and speaks of nodes in the plural.</summary>
     private bool IsGeneral { get; init; }
 
-    private RichText Predicate =>
-        Joined(((RichText?[])[IsGeneral ? null : ReturnClause(), EndingClause(), MembershipClause()])
-            .OfType<RichText>(), "and");
+    private RichText Predicate
+    {
+        get
+        {
+            RichText?[] clauses = [IsGeneral ? null : ReturnClause(), EndingClause(), MembershipClause()];
+            return Joined(clauses.OfType<RichText>(), "and");
+        }
+    }
 
     private string Were => MaxNodes == 1 && !IsGeneral ? "was" : "were";
 
@@ -99,13 +104,15 @@ internal sealed class FateText
         string[] names = [.. all.Select(entry => entry.Fate.Node).Distinct()];
         bool hasSameCount = NodesByRun.All(nodes => nodes.Length == MaxNodes);
         string kind = First.IsRandom || IsGeneral || First.Kind is FateKind.Late ? Adjective(First) : "";
-        if (hasSameCount && names.Length == MaxNodes && MaxNodes <= MaxNamed && !First.IsRandom && !IsGeneral)
+        bool areSameNodesInAllRuns = hasSameCount && names.Length == MaxNodes;
+        if (areSameNodesInAllRuns && MaxNodes <= MaxNamed && !First.IsRandom && !IsGeneral)
             return $"{kind}{(MaxNodes == 1 ? "node" : "nodes")} {Joined(names, "and")}";
         Role[] roles = [.. all.Select(node => node.Fate.Role).Distinct().Order()];
         if (roles.Length <= MaxNamed)
             kind += $"{Joined(roles.Select(role => NameOf(role)), MaxNodes == 1 ? "or" : "and")} ";
         if (IsGeneral) return $"{kind}nodes";
-        return MaxNodes == 1 ? $"one {kind}node" : (hasSameCount ? "" : "up to ") + Count(MaxNodes, $"{kind}node");
+        if (MaxNodes == 1) return $"one {kind}node";
+        return (hasSameCount ? "" : "up to ") + Count(MaxNodes, $"{kind}node");
     }
 
     /// <summary>The clause on the nodes' return. Null for random events, for nodes that ran from the start, and if a
@@ -142,6 +149,7 @@ internal sealed class FateText
         _ => null,
     };
 
+    /// <summary>The clause on joining or leaving the network. <c>SwitchedAt</c> is when the membership changed.</summary>
     private RichText? MembershipClause() => First switch
     {
         { Kind: FateKind.Joining, SwitchedAt: null } => "did not join",

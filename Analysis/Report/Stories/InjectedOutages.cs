@@ -4,11 +4,10 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Finds the outages whose times a scenario leaves open. A run's course has no causes of stops, so these are
-/// the stops of the planned length that nothing else explains.</summary>
+/// <summary>Finds the injected outages that have no fixed time in the scenario, such as random ones. A run's timeline does not say why a node stopped, so these are the stops that last at least the planned length, and that no exit, restore or fault explains.</summary>
 internal static class InjectedOutages
 {
-    /// <summary>The stops with which they begin, in order.</summary>
+    /// <summary>The stop events with which these outages begin, in order of time.</summary>
     public static TimelineEvent[] FindAll(RunSpec spec, RecordedTimeline timeline,
         NodeSet nodes, SimDuration lasting) =>
     [

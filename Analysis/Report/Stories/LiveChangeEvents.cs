@@ -4,13 +4,14 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The events of a run's story on live changes: who got each, and who missed, refused or lost it.</summary>
+/// <summary>The events of a run's story on live changes, which operators apply to running nodes with <c>set-config</c>: who got each, and who missed, refused or lost it.</summary>
 internal static class LiveChangeEvents
 {
     public static IEnumerable<StoryEvent> Describe(RunSpec spec, RecordedTimeline timeline, StoryWords words) =>
         from entry in timeline.Events
         where entry.Kind is TimelineEventKind.ConfigSet
-        group entry by (Change: (int)entry.Block, RecordedTimeline.ConfigOf(entry).Outcome) into same
+        let changeIndex = (int)entry.Block
+        group entry by (Change: changeIndex, RecordedTimeline.ConfigOf(entry).Outcome) into same
         select Describe(spec.LiveChanges[same.Key.Change], same.Key.Outcome, [.. same], words);
 
     /// <summary>What to say of cruise control in a run that is off schedule.</summary>
@@ -23,9 +24,8 @@ internal static class LiveChangeEvents
     private static StoryEvent Describe(LiveChange change, ConfigOutcome outcome,
         TimelineEvent[] entries, StoryWords words)
     {
-        string values = LiveText.Format(
-            change.Values.IntersectBy(entries.Select(entry => RecordedTimeline.ConfigOf(entry).Setting),
-                value => value.Setting));
+        var settings = entries.Select(entry => RecordedTimeline.ConfigOf(entry).Setting);
+        string values = LiveText.Format(change.Values.IntersectBy(settings, value => value.Setting));
         string[] nodes = words.Names(entries.Select(entry => entry.Node));
         string clause = words.Clause(nodes, outcome switch
         {

@@ -7,10 +7,16 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The events of a run's story on load steps and overloads.</summary>
 internal static class LoadEvents
 {
-    public static IEnumerable<StoryEvent> Describe(RunSpec spec, Measurement run) => run.Health is not { } health ? []
-        : [.. Steps(spec, health), .. health.Overloads.SelectMany(Describe,
-            (overload, storyEvent) =>
-                storyEvent with { Series = new EventSeries("overloads", IsPartial: true), Episode = overload })];
+    public static IEnumerable<StoryEvent> Describe(RunSpec spec, Measurement run)
+    {
+        if (run.Health is not { } health) return [];
+        EventSeries series = new("overloads", IsPartial: true);
+        IEnumerable<StoryEvent> overloads =
+            from overload in health.Overloads
+            from storyEvent in Describe(overload)
+            select storyEvent with { Series = series, Episode = overload };
+        return [.. Steps(spec, health), .. overloads];
+    }
 
     /// <summary>A sentence on the peak lag, the recovery and the losses; none without load steps.</summary>
     public static IEnumerable<string> Outcome(Measurement run)

@@ -6,7 +6,7 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The events of a run's story on what nodes and their operators did.</summary>
-/// <remarks>Nodes that do the same thing during the same incident share an event.</remarks>
+/// <remarks>Each entry of the timeline is either a decision of the operators, which becomes an event, or a node's <see cref="Step"/>. Equal steps share an event. An incident lasts from one response of the operators to the next.</remarks>
 internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
     /// <summary>If a rollout has more waves than this, the full story groups its restarts by role instead.</summary>
@@ -27,14 +27,18 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     /// <param name="byWave">Whether every wave has an event, however many there are.</param>
     public IEnumerable<StoryEvent> All(bool byWave) =>
     [
-        .. from same in timeline.Events.GroupBy(Decision)
-           where same.Key is not null
-           from entry in same.Index()
-           let kind = entry.Item.At == ResponseTimes.LastOrDefault() ? StoryEventKind.Outcome : StoryEventKind.Response
-           select new StoryEvent(entry.Item.At, entry.Index > 0 ? StoryEventKind.Detail : kind, same.Key)
-           { Series = SeriesOf(entry.Item) },
+        .. DescribeDecisions(),
         .. Steps(byWave).GroupBy(entry => entry.Step with { Block = null }).Select(same => Describe([.. same])),
     ];
+
+    /// <summary>The operators' decisions. The response that worked ranks highest, and a repeat is a detail.</summary>
+    private IEnumerable<StoryEvent> DescribeDecisions() =>
+        from same in timeline.Events.GroupBy(Decision)
+        where same.Key is not null
+        from entry in same.Index()
+        let kind = entry.Item.At == ResponseTimes.LastOrDefault() ? StoryEventKind.Outcome : StoryEventKind.Response
+        select new StoryEvent(entry.Item.At, entry.Index > 0 ? StoryEventKind.Detail : kind, same.Key)
+        { Series = SeriesOf(entry.Item) };
 
     /// <summary>The timeline leaves out a drain's usual steps, and an alert that a diagnosis follows.</summary>
     private EventSeries? SeriesOf(TimelineEvent decision) => decision.Kind switch
@@ -110,8 +114,8 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         string[] nodes = words.Names(same.Select(pair => pair.Entry.Node));
         SimTime last = same.DistinctBy(pair => pair.Entry.Node).Last().Entry.At;
         string comma = step.EndsInAside ? "," : "";
-        string where = step.Block is not { } block ? comma
-            : Invariant($"{(same.All(entry => entry.Step.Block == block) ? comma : ", first")} at block {block}");
+        string separator = same.All(entry => entry.Step.Block == step.Block) ? comma : ", first";
+        string where = step.Block is { } block ? Invariant($"{separator} at block {block}") : comma;
         if (first.Kind is TimelineEventKind.ExecutionFork)
         {
             return new StoryEvent(first.At,
@@ -151,18 +155,21 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
             (int node, int value) = (entry.Node, unchecked((int)entry.Value));
             if (OpensIncident(entry)) incident++;
             isSporked |= entry.Kind is TimelineEventKind.Sporked;
+
+            // Only the repairs of the last incident worked, so only they are prominent.
             StoryEventKind repair = Math.Max(1, incident) == lastIncident
                 ? StoryEventKind.Response : StoryEventKind.Progress;
             Step? step = entry.Kind switch
             {
-                TimelineEventKind.Runs when images[node] is { } previous && previous != value => incident > 0
-                    ? new Step(repair, Restart(value))
-                    {
-                        Lead = value < images[node] ? Repair : "",
-                        Incident = incident,
-                        Role = spec.Nodes[node].Role,
-                    }
-                    : PlannedRestart(node, value, entry.At, byWave),
+                TimelineEventKind.Runs when images[node] is null || images[node] == value => null,
+                TimelineEventKind.Runs when incident == 0 => PlannedRestart(node, value, entry.At, byWave),
+                TimelineEventKind.Runs => new Step(repair, Restart(value))
+                {
+                    // A switch to an earlier image is a rollback.
+                    Lead = value < images[node] ? Repair : "",
+                    Incident = incident,
+                    Role = spec.Nodes[node].Role,
+                },
                 TimelineEventKind.Mended => new Step(
                     (Remedy)value is Remedy.MoreChunkWorkers ? StoryEventKind.Detail : repair, Describe((Remedy)value))
                 {
@@ -188,17 +195,17 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         fate is { Kind: FateKind.Late or FateKind.Restored, IsRandom: false }
         && fate.Node == spec.Nodes[entry.Node].Name && fate.BackAt <= entry.At);
 
-    private bool OpensIncident(TimelineEvent entry) =>
-        (entry.Kind, spec.Upgrade?.Runbook) is (TimelineEventKind.Diagnosed, _)
-            or (TimelineEventKind.IncidentNoticed, null);
+    /// <summary>An incident opens with the operators' diagnosis or, if they have no runbook, with the alert.</summary>
+    private bool OpensIncident(TimelineEvent entry) => entry.Kind is TimelineEventKind.Diagnosed
+        || (entry.Kind is TimelineEventKind.IncidentNoticed && spec.Upgrade?.Runbook is null);
 
     /// <summary>Whether a planned stop is long, and a disruption begins during it.</summary>
-    private bool BeginsOutage(TimelineEvent stop, IEnumerable<SimTime> starts) =>
-        starts.FirstOrDefault(at => at >= stop.At, timeline.EndedAt) is var back
-        && back - stop.At >= EndedOutages.Shortest
-        && run.Disruptions?.Any(disruption => disruption.During.From < back
-            && stop.At < disruption.During.From + EndedOutages.Shortest)
-            is true;
+    private bool BeginsOutage(TimelineEvent stop, IEnumerable<SimTime> starts)
+    {
+        SimTime back = starts.FirstOrDefault(at => at >= stop.At, timeline.EndedAt);
+        return back - stop.At >= EndedOutages.Shortest && (run.Disruptions ?? []).Any(disruption =>
+            disruption.During.From < back && stop.At < disruption.During.From + EndedOutages.Shortest);
+    }
 
     private Step? Failure(TimelineEvent entry) => entry.Kind switch
     {
@@ -232,9 +239,9 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     {
         Step step = new(StoryEventKind.Plan, Restart(image));
         var wave = WaveNumbers.NumberOf(spec.Upgrade!.Rollouts, run.Divergence?.Waves ?? [], node, image, at);
-        if (wave is (0, _, _)) return step with { Lead = "Canaries: ", IsWave = true };
-        if (byWave && wave is (_, 1, false)) return step with { Lead = "Rollout: ", IsWave = true };
-        if (wave is (var number, > 1 and var count, var isPerRole) && (count <= MaxWaves || (byWave && !isPerRole)))
+        if (wave is (Number: 0, _, _)) return step with { Lead = "Canaries: ", IsWave = true };
+        if (byWave && wave is (_, Of: 1, IsApart: false)) return step with { Lead = "Rollout: ", IsWave = true };
+        if (wave is var (number, count, isPerRole) && count > 1 && (count <= MaxWaves || (byWave && !isPerRole)))
         {
             string name = isPerRole ? $"{spec.Nodes[node].Role} wave" : "Wave";
             return step with { Lead = Invariant($"{name} {number}: "), IsWave = true };
@@ -249,9 +256,10 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
 
     private string Restart(int image) => $"restart on image {spec.Upgrade!.Images[image].Name}";
 
-    /// <summary>What a node does. Steps that differ only in their block are merged into one story event.</summary>
+    /// <summary>What a node does. Steps that differ only in their block are merged into one story event, so most properties only serve to keep steps apart.</summary>
     private sealed record Step(StoryEventKind Kind, string Predicate, ulong? Block = null)
     {
+        /// <summary>The start of the sentence, such as <c>Wave 2: </c>.</summary>
         public string Lead { get; init; } = "";
 
         /// <summary>Whether a comma must close the predicate before its block.</summary>

@@ -41,9 +41,12 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
         {
             (flags, image) = ((flags & ~change.Clears) | change.Sets, change.Image ?? image);
             // Only a running member is expected to keep up.
-            NodeFlags hidden = flags.HasFlag(NodeFlags.Offline) ? NodeFlags.CatchingUp | NodeFlags.Paused
-                : (flags & (NotMember | NodeFlags.Paused)) is NodeFlags.None ? NodeFlags.None : NodeFlags.CatchingUp;
+            NodeFlags hidden = NodeFlags.None;
+            if ((flags & (NotMember | NodeFlags.Paused)) is not NodeFlags.None) hidden = NodeFlags.CatchingUp;
+            if (flags.HasFlag(NodeFlags.Offline)) hidden = NodeFlags.CatchingUp | NodeFlags.Paused;
             NodeMoment next = new(StepSeries.Milliseconds(change.At), flags & ~hidden, image);
+
+            // Keep one state per millisecond, and only if it differs from the one before.
             if (states[^1].At == next.At) states.RemoveAt(states.Count - 1);
             if (states is not [.., var last] || last with { At = next.At } != next) states.Add(next);
         }
@@ -52,29 +55,37 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
     }
 
     private static IEnumerable<Change> Events(Measurement run, RunSpec spec, RecordedTimeline timeline,
-        string[] images) =>
-        timeline.Events.Select(entry => (entry.Kind, new Change(spec.Nodes[entry.Node].Name, entry.At)) switch
+        string[] images)
+    {
+        IEnumerable<(string, Outage)> pauses = DrainPauses(spec, timeline).Concat(InjectedPauses(spec, timeline));
+        return timeline.Events.Select(ChangeOf).OfType<Change>().Concat(Periods(NodeFlags.Paused, pauses));
+
+        Change? ChangeOf(TimelineEvent entry)
         {
-            (TimelineEventKind.Started, var change) => change with { Clears = NodeFlags.Offline },
-            (TimelineEventKind.Stopped, var change) => change with { Sets = NodeFlags.Offline },
-            (TimelineEventKind.Runs, var change) => change with
+            Change change = new(spec.Nodes[entry.Node].Name, entry.At);
+            return entry.Kind switch
             {
-                Image = Array.IndexOf(images, spec.Upgrade!.Images[(int)entry.Value].Name),
-            },
-            (TimelineEventKind.FellBehind, var change) => change with { Sets = NodeFlags.CatchingUp },
-            (TimelineEventKind.CaughtUp, var change) => change with { Clears = NodeFlags.CatchingUp },
-            (TimelineEventKind.NotYetMember, var change) => change with { Sets = NodeFlags.NotYetMember },
-            (TimelineEventKind.NoLongerMember, var change) => change with { Sets = NodeFlags.NoLongerMember },
-            (TimelineEventKind.Member, var change) => change with { Clears = NotMember },
-            (TimelineEventKind.Diverged, var change) when run.Upgrade is null =>
-                change with { Sets = NodeFlags.Diverged },
-            _ => null,
-        }).OfType<Change>().Concat(Periods(NodeFlags.Paused, DrainPauses(spec, timeline).Concat(
-            from fault in spec.NodeFaults
-            where fault.Effect.IsFrozen && fault.During.From <= timeline.EndedAt
-            from node in fault.Nodes.Members.ToArray()
-            select (spec.Nodes[node].Name,
-                new Outage(fault.During.From, fault.During.Until <= timeline.EndedAt ? fault.During.Until : null)))));
+                TimelineEventKind.Started => change with { Clears = NodeFlags.Offline },
+                TimelineEventKind.Stopped => change with { Sets = NodeFlags.Offline },
+                TimelineEventKind.Runs =>
+                    change with { Image = Array.IndexOf(images, spec.Upgrade!.Images[(int)entry.Value].Name) },
+                TimelineEventKind.FellBehind => change with { Sets = NodeFlags.CatchingUp },
+                TimelineEventKind.CaughtUp => change with { Clears = NodeFlags.CatchingUp },
+                TimelineEventKind.NotYetMember => change with { Sets = NodeFlags.NotYetMember },
+                TimelineEventKind.NoLongerMember => change with { Sets = NodeFlags.NoLongerMember },
+                TimelineEventKind.Member => change with { Clears = NotMember },
+                TimelineEventKind.Diverged when run.Upgrade is null => change with { Sets = NodeFlags.Diverged },
+                _ => null,
+            };
+        }
+    }
+
+    private static IEnumerable<(string, Outage)> InjectedPauses(RunSpec spec, RecordedTimeline timeline) =>
+        from fault in spec.NodeFaults
+        where fault.Effect.IsFrozen && fault.During.From <= timeline.EndedAt
+        let during = new Outage(fault.During.From, fault.During.Until <= timeline.EndedAt ? fault.During.Until : null)
+        from node in fault.Nodes.Members.ToArray()
+        select (spec.Nodes[node].Name, during);
 
     /// <summary>The times for which execution nodes wait at a manual stop, or with execution paused.</summary>
     private static IEnumerable<(string, Outage)> DrainPauses(RunSpec spec, RecordedTimeline timeline) =>

@@ -24,17 +24,22 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
             .Select((storyEvent, i) => i < MainFaults ? storyEvent : storyEvent with { Kind = StoryEventKind.Detail }),
         .. (run.Upgrade?.Changes ?? []).SelectMany(Activation),
         .. timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Switchover).Select(Switchover),
-        .. timeline.Events.Where(entry => entry.Kind is TimelineEventKind.CallRejected).Select(entry =>
-            new StoryEvent(entry.At, StoryEventKind.Cause,
-                $"{MetricFormatter.Capitalized(timeline.Texts[(int)entry.Value])}.")
-            { Series = new EventSeries("rejected governance transactions") }),
-        .. from entry in timeline.Events
-           let text = OfChain(entry)
-           where text is not null
-           let isActivation = entry.Kind is TimelineEventKind.ProtocolVersion && run.Upgrade?.Changes is not [_, ..]
-           select new StoryEvent(entry.At, StoryEventKind.Detail, text)
-           { Block = entry.Block, Series = isActivation ? Activations : null },
+        .. timeline.Events.Where(entry => entry.Kind is TimelineEventKind.CallRejected).Select(DescribeRejectedCall),
+        .. ListChainEvents(),
     ];
+
+    private StoryEvent DescribeRejectedCall(TimelineEvent entry) =>
+        new(entry.At, StoryEventKind.Cause, $"{MetricFormatter.Capitalized(timeline.Texts[(int)entry.Value])}.")
+        { Series = new EventSeries("rejected governance transactions") };
+
+    /// <summary>Epoch phases and new protocol versions. A version counts as the activation if no rules change.</summary>
+    private IEnumerable<StoryEvent> ListChainEvents() =>
+        from entry in timeline.Events
+        let text = OfChain(entry)
+        where text is not null
+        let isActivation = entry.Kind is TimelineEventKind.ProtocolVersion && run.Upgrade?.Changes is not [_, ..]
+        select new StoryEvent(entry.At, StoryEventKind.Detail, text)
+        { Block = entry.Block, Series = isActivation ? Activations : null };
 
     private IEnumerable<StoryEvent> Activation(RuleChange change)
     {
@@ -51,15 +56,23 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
 
     private StoryEvent Start()
     {
-        string[] plans = run.Upgrade?.Changes is [_, ..] changes && !spec.Upgrade!.HasNetworkReference
-            ? [.. changes.Select(change => $"the rules of image {change.Image} apply "
-                + (change.Height is { } height ? Invariant($"from block {height}") : "once they are activated"))]
-            : [.. (spec.Upgrade?.Rollouts ?? []).Select(rollout => rollout.Image).Distinct()
-                .Select(image => $"nodes switch to image {spec.Upgrade!.Images[image].Name}, each at its own time")];
+        string[] plans = [.. ListPlans()];
         return new StoryEvent(SimTime.Zero, StoryEventKind.Plan,
             $"The run starts with {Strings.Count(spec.Nodes.Count, "node")}"
             + (spec.Protocol is { BeginsInFallback: true } ? ", in epoch fallback mode." : ".")
             + (plans.Length == 0 ? "" : $" Plan: {string.Join("; ", plans)}."));
+    }
+
+    private IEnumerable<string> ListPlans()
+    {
+        if (run.Upgrade?.Changes is not [_, ..] changes || spec.Upgrade!.HasNetworkReference)
+        {
+            return (spec.Upgrade?.Rollouts ?? []).Select(rollout => rollout.Image).Distinct()
+                .Select(image => $"nodes switch to image {spec.Upgrade!.Images[image].Name}, each at its own time");
+        }
+
+        return changes.Select(change => $"the rules of image {change.Image} apply "
+            + (change.Height is { } height ? Invariant($"from block {height}") : "once they are activated"));
     }
 
     private IEnumerable<StoryEvent> LateOperators()
@@ -81,6 +94,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
         .. spec.Liars.Select(behaviour =>
             OfNodes(Always, behaviour.Nodes.Members.ToArray(),
                 $"are Byzantine ({NoticeText.Words(behaviour.GetType().Name)})")),
+        // A twin is a second node with the identity of another.
         OfNodes(Always,
             [.. NodeSpec.Identities(spec.Nodes).Select(node => node.Index).Where((index, node) => index != node)],
             "are Byzantine (twins)"),
@@ -112,17 +126,20 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
             .. from link in routes
                let reverse = routes.IndexOf((link.To, link.From))
                where reverse < 0 || reverse >= routes.IndexOf(link)
+               let back = reverse < 0 ? "" : " and back"
                select link.From.Equals(link.To) ? $"among {Side(link.From)}"
-                   : $"from {Side(link.From)} to {Side(link.To, link.From)}{(reverse < 0 ? "" : " and back")}",
+                   : $"from {Side(link.From)} to {Side(link.To, link.From)}{back}",
         ];
         string more = links.Length > MaxLinks ? Invariant($", and on {links.Length - MaxLinks} more routes") : "";
         return Injected(same[0].During, $"messages {string.Join(", and ", links.Take(MaxLinks))}{more} {effect}",
             words.Names(same.SelectMany(fault => fault.Senders.Members.ToArray())));
 
-        string Side(NodeSet nodes, NodeSet? others = null) => nodes.Members.Length > 1 && others is not null
-            && Enumerable.Range(0, spec.Nodes.Count).All(node => nodes.Contains(node) != others.Contains(node))
-                ? "all other nodes"
-                : words.Nodes(words.Names(nodes.Members.ToArray()), Naming.Regions);
+        string Side(NodeSet nodes, NodeSet? others = null)
+        {
+            bool isComplement = nodes.Members.Length > 1 && others is not null
+                && Enumerable.Range(0, spec.Nodes.Count).All(node => nodes.Contains(node) != others.Contains(node));
+            return isComplement ? "all other nodes" : words.Nodes(words.Names(nodes.Members.ToArray()), Naming.Regions);
+        }
     }
 
     private StoryEvent? OfNodes(Window during, int[] nodes, string predicate) => nodes is [] ? null

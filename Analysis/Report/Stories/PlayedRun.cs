@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report;
 /// story.</summary>
 internal sealed class PlayedRun
 {
-    /// <param name="spec">The run's inputs; null to leave out its course.</param>
+    /// <param name="spec">The run's inputs; null to leave out its timeline and story.</param>
     public PlayedRun(Measurement run, RunSpec? spec = null)
     {
         (Run, Course) = (run, spec is null ? null : RecordedTimeline.Of(run.Course));
@@ -57,12 +57,19 @@ internal sealed class PlayedRun
     public SimTime End => Course?.EndedAt ?? Run.Upgrade?.End ?? SimTime.Zero;
 
     /// <summary>The stalls of each stage. Only an upgrade's record also has the periods of recovery.</summary>
-    public IReadOnlyList<StageTimeline> Layers => Run.Upgrade?.Layers ?? (Course is null ? [] :
-    [
-        .. new[] { ("finality", Course.Finalized), ("execution", Course.Executed), ("sealing", Course.Sealed) }
-            .Take(HasPipeline ? 3 : 1)
-            .Select(entry => new StageTimeline(entry.Item1, [.. entry.Item2.Stalls(End)], [])),
-    ]);
+    public IReadOnlyList<StageTimeline> Layers
+    {
+        get
+        {
+            if (Run.Upgrade?.Layers is { } recorded) return recorded;
+            if (Course is null) return [];
+            StageTimeline finality = StallsOf("finality", Course.Finalized);
+            if (!HasPipeline) return [finality];
+            return [finality, StallsOf("execution", Course.Executed), StallsOf("sealing", Course.Sealed)];
+
+            StageTimeline StallsOf(string stage, StepSeries heights) => new(stage, [.. heights.Stalls(End)], []);
+        }
+    }
 
     public IEnumerable<SimTime> Switchovers =>
         Course?.Events.Where(entry => entry.Kind is TimelineEventKind.Switchover).Select(entry => entry.At)
@@ -79,6 +86,8 @@ internal sealed class PlayedRun
         {
             if (entry.Kind is TimelineEventKind.Epoch) all.Add(new EpochPeriod(entry.At, (ulong)entry.Value, null));
             if (entry.Kind is not TimelineEventKind.Phase) continue;
+
+            // An epoch's first phase completes its period, and each further phase starts a new one.
             if (all[^1].Phase is not null) all.Add(all[^1] with { From = entry.At });
             all[^1] = all[^1] with { Phase = (EpochPhase)entry.Value };
         }
@@ -98,8 +107,12 @@ internal sealed record EpochPeriod(SimTime From, ulong Epoch, EpochPhase? Phase)
         { } phase => Strings.NameOf(phase),
     };
 
-    public string Text => Invariant($"Epoch {Epoch}")
-        + (Phase is null ? "" : Phase is EpochPhase.Fallback ? ", epoch fallback mode" : $", {Label} phase");
+    public string Text => Phase switch
+    {
+        null => Invariant($"Epoch {Epoch}"),
+        EpochPhase.Fallback => Invariant($"Epoch {Epoch}, epoch fallback mode"),
+        _ => Invariant($"Epoch {Epoch}, {Label} phase"),
+    };
 }
 
 /// <summary>A period in which the same links lose all messages.</summary>
@@ -136,10 +149,16 @@ internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Name
                     cut.Senders.Contains(group[0]) && cut.Receivers.Contains(other[0])))
                 .Select(other => sides[other[0]]).Distinct().ToArray())];
             bool isPlain = groups.Length <= 2 || cutOff.All(numbers => numbers.Length >= cutOff.Length - 1);
-            yield return new PartitionPeriod(new Window(from, until), sides, [.. groups.Take(MaxSides).Select(
-                (same, i) => i == MaxSides - 1 && groups.Length > MaxSides ? $"{Letter(i)}: others"
-                    : isPlain ? Name(active, same[0], i)
-                    : $"{Letter(i)}{(cutOff[i].Length == 0 ? "" : $" × {string.Concat(cutOff[i].Select(Letter))}")}")]);
+            string[] names = [.. groups.Take(MaxSides).Select(NameSide)];
+            yield return new PartitionPeriod(new Window(from, until), sides, names);
+
+            string NameSide(int[] members, int side)
+            {
+                if (side == MaxSides - 1 && groups.Length > MaxSides) return $"{Letter(side)}: others";
+                if (isPlain) return Name(active, members[0], side);
+                if (cutOff[side] is []) return $"{Letter(side)}";
+                return $"{Letter(side)} × {string.Concat(cutOff[side].Select(Letter))}";
+            }
         }
     }
 

@@ -4,7 +4,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The events of a run's story on the course of users' procedures, and on their own notes.</summary>
+/// <summary>The events of a run's story on users' own upgrade procedures: the stages that they reach, the pauses that they plan, and their notes.</summary>
 internal static class ProcedureEvents
 {
     /// <summary>Later notes are the first to be left out of a short story.</summary>
@@ -15,20 +15,25 @@ internal static class ProcedureEvents
         int notes = 0;
         foreach (TimelineEvent entry in timeline.Events)
         {
-            (StoryEventKind Kind, Notice Notice)? told = entry.Kind switch
+            // The timeline stores the rollout's index in the entry's block.
+            Notice? notice = entry.Kind switch
             {
-                TimelineEventKind.ProcedureReached => (
-                    (ProcedureStage)entry.Value is ProcedureStage.Overran
-                        ? StoryEventKind.Trouble : StoryEventKind.Plan,
-                    new Notice.ProcedureReached((int)entry.Block, (ProcedureStage)entry.Value)),
+                TimelineEventKind.ProcedureReached =>
+                    new Notice.ProcedureReached((int)entry.Block, (ProcedureStage)entry.Value),
                 TimelineEventKind.ProcedureNote =>
-                    (++notes > MostProminent ? StoryEventKind.Detail : StoryEventKind.Plan,
-                        new Notice.ProcedureNote((int)entry.Block, timeline.Texts[(int)entry.Value])),
-                TimelineEventKind.PausePlanned => (StoryEventKind.Plan, RecordedTimeline.PauseOf(entry)),
+                    new Notice.ProcedureNote((int)entry.Block, timeline.Texts[(int)entry.Value]),
+                TimelineEventKind.PausePlanned => RecordedTimeline.PauseOf(entry),
                 _ => null,
             };
-            if (told is not var (kind, notice)) continue;
-            string series = entry.Kind is TimelineEventKind.ProcedureNote ? "notes" : "steps";
+            if (notice is null) continue;
+            if (notice is Notice.ProcedureNote) notes++;
+            StoryEventKind kind = notice switch
+            {
+                Notice.ProcedureReached(_, ProcedureStage.Overran) => StoryEventKind.Trouble,
+                Notice.ProcedureNote when notes > MostProminent => StoryEventKind.Detail,
+                _ => StoryEventKind.Plan,
+            };
+            string series = notice is Notice.ProcedureNote ? "notes" : "steps";
             yield return new StoryEvent(entry.At, kind, Sentence(ProcedureText.Describe(notice, spec)))
             {
                 Series = kind is StoryEventKind.Trouble

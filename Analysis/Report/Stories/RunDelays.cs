@@ -8,22 +8,24 @@ namespace FlowSim.Analysis.Report;
 /// <summary>How long one run kept its clients waiting, and how many of its views were lost.</summary>
 internal static class RunDelays
 {
-    /// <summary>Any restart loses a few views.</summary>
+    /// <summary>A smaller share of lost views is not reported, as any restart loses a few.</summary>
     public const double MinLostViews = 0.03;
 
     /// <summary>The longest wait of a healthy network is below this multiple of its median.</summary>
     public const double TypicalTail = 1.5;
 
-    /// <summary>Those that a healthy run lacks. Compression distorts them, and a halt leaves only the time before.
-    /// </summary>
+    /// <summary>A run's unusual delays: a long time to seal, slow transactions and lost views. None under time compression, which distorts them, or after a fork or halt.</summary>
     public static IEnumerable<SizedOutcome> Find(Measurement run)
     {
         if (run.Clock is not null || run.ForkedSince is not null || CensoredValues.EndsHalted(run)) yield break;
         if (ReadLongest(run) is { } wait
             && (wait.Value >= TransactionTimes.Horizon.TotalSeconds || wait.Value >= TypicalTail * run["tx-seal-p50"]))
             yield return new(nameof(LongestWaits), wait.Value, $"time to seal reached {wait}");
-        if (run[TransactionHarm.Slow.Name] is > 0 and double slow)
+        double slow = run[TransactionHarm.Slow.Name] ?? 0;
+        if (slow > 0)
             yield return new(TransactionHarm.Slow, slow, $"{Strings.Count((int)slow, "transaction")} took over 30 s");
+
+        // The metric counts per 1000 views.
         FormattedValue lost = new((run[FinalizedChain.LostViews.Name] ?? 0) / 1000, Notation.WholePercent);
         if (lost.Value >= MinLostViews)
             yield return new(FinalizedChain.LostViews, lost.Value, $"{lost} of views were lost");

@@ -20,7 +20,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
     /// <summary>Converts simulated times to real ones; null if they are the same.</summary>
     public RunClock? Clock { get; private init; }
 
-    /// <summary>The rows of the timeline.</summary>
+    /// <summary>The events of the short timeline, in which long series of repeats are counted.</summary>
     public IReadOnlyList<StoryEvent> MainEvents { get; private init; } = [];
 
     /// <summary>The periods that the story reports as stalls of collection, in any cluster.</summary>
@@ -34,6 +34,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
         : Invariant($"Time is compressed {Clock.Factor}x; the story's times are real, and its blocks are simulated.");
 
     /// <summary>The event to show first: the main cause, or else the last of the most important events.</summary>
+    /// <remarks>The run's start and end, which are the first and the last event, are not candidates.</remarks>
     public StoryEvent KeyEvent => Events.FirstOrDefault(storyEvent => storyEvent.IsKey)
         ?? Events.SkipLast(1).Skip(1).Reverse().MinBy(storyEvent => storyEvent.Kind) ?? Events[0];
 
@@ -74,7 +75,11 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
 
         // The note on omitted events needs lines too, and freeing those can lengthen it.
         SortedSet<int> shown = SelectEvents(lengths, room);
-        while (OmissionNote(shown, margin, Width).Count() > reserved) shown = SelectEvents(lengths, room - ++reserved);
+        while (OmissionNote(shown, margin, Width).Count() > reserved)
+        {
+            reserved++;
+            shown = SelectEvents(lengths, room - reserved);
+        }
 
         int width = Math.Min(Width, columns ?? Width);
         return [.. Opening(width), .. shown.SelectMany(i => Wrapped(Events[i], margin, width)),
@@ -158,6 +163,8 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
         string[] listed = [.. nodes.Select((node, i) => i > 0 ? Short(node.Name, nodes[i - 1].Name) : node.Name)];
         int[] regions = [.. nodes.Select(node => node.Region).Distinct().Order()];
         string place = Strings.Joined(regions.Select(region => spec.Network.Regions[region]), "and");
+
+        // Regions are named only if these are all such nodes in them, and that is shorter than naming the nodes.
         bool fillsRegions = naming is Naming.Regions && regions.Length <= Math.Min(MaxRegions, nodes.Length - 1)
             && nodes.Length < all.Length && all.Count(node => regions.Contains(node.Region)) == nodes.Length;
         if (nodes.Length <= MaxNamed)
@@ -167,8 +174,7 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
             + (isOneRole && naming is not Naming.Short ? $" ({listed[0]}, {listed[1]}, …)" : "");
     }
 
-    /// <summary>Splits events of one kind into those at the first time, and an aside with the times of the other nodes.
-    /// </summary>
+    /// <summary>Splits events of one kind into those at the first time, and an aside on the other nodes, such as <c> (then execution-002 at 95 s)</c>.</summary>
     /// <param name="isLike">Whether an event may share the clause of the first.</param>
     public (T[] First, string Later) Split<T>(
         IEnumerable<T> events, Func<T, (string Node, SimTime At)> read, Predicate<T> isLike)
@@ -188,8 +194,12 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
     public static string Sentence(string text) =>
         (text.StartsWith("all ", StringComparison.Ordinal) ? MetricFormatter.Capitalized(text) : text) + ".";
 
-    private static string Short(string name, string previous) => name.LastIndexOf('-') is > 0 and var dash
-        && previous.LastIndexOf('-') == dash && previous.StartsWith(name[..dash], StringComparison.Ordinal)
-            ? name[dash..]
-            : name;
+    /// <summary>After <c>execution-001</c>, <c>execution-004</c> becomes <c>-004</c>.</summary>
+    private static string Short(string name, string previous)
+    {
+        int dash = name.LastIndexOf('-');
+        bool hasSamePrefix = dash > 0 && previous.LastIndexOf('-') == dash
+            && previous.StartsWith(name[..dash], StringComparison.Ordinal);
+        return hasSamePrefix ? name[dash..] : name;
+    }
 }

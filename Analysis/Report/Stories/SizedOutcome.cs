@@ -8,8 +8,8 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>One outcome of one run, such as <c>sealing stalled for 5 min</c>. Its size shows which run had it
 /// worst.</summary>
-/// <param name="Kind">What it shares with the same outcome of other runs.</param>
-/// <param name="Size">Greatest in the run that is worst by it.</param>
+/// <param name="Kind">Any key that is equal for the same outcome in other runs. It is never printed.</param>
+/// <param name="Size">The larger, the worse; comparable only within a kind.</param>
 internal sealed record SizedOutcome(object Kind, double Size, string Clause)
 {
     /// <summary>A run's outcomes, the gravest first.</summary>
@@ -58,7 +58,7 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
 
     private static IEnumerable<SizedOutcome> Harms(Measurement run)
     {
-        // Stalls and losses follow, whether or not they are symptoms.
+        // Stalls are left out: Find lists them, whether or not they are symptoms.
         foreach (RunSymptom symptom in Symptoms.Alone(run).Where(found => !found.IsConsequence && found.Kind is
             not (>= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)))
         {
@@ -71,17 +71,17 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
             yield return new(symptom.Kind, size, SymptomText.Clause(alone).Text);
         }
 
-        if (run.Divergence?.DivergedNodes is > 0 and int diverged)
-            yield return new(nameof(run.Divergence), diverged, $"{Count(diverged, "node")} diverged");
-        if (FindUnaffected(run).Length is > 0 and int unaffected)
-            yield return new(nameof(FindUnaffected), unaffected, $"{Count(unaffected, "node")} ran the wrong rules");
+        int diverged = run.Divergence?.DivergedNodes ?? 0, exposed = FindUnaffected(run).Length;
+        if (diverged > 0) yield return new(nameof(run.Divergence), diverged, $"{Count(diverged, "node")} diverged");
+        if (exposed > 0)
+            yield return new(nameof(FindUnaffected), exposed, $"{Count(exposed, "node")} ran the wrong rules");
         if (run.Health?.Keyless is { } keyless)
             yield return new(nameof(KeylessNodes), keyless.Share, $"{Count(keyless.Nodes, "node")} had no beacon key");
     }
 
     private static IEnumerable<SizedOutcome> Costs(Measurement run)
     {
-        // Of equal counts, an Answer quotes the larger share.
+        // The share is added to the count to break ties, as an Answer quotes the larger share.
         if (LossText.HasLoss(run) && run.Health!.Fates is { } fates)
             yield return new(nameof(Loss), fates.Failed + fates.FailedShare, LossText.Amount([run]));
         if (LossText.HasFailedScripts(run) && LossText.CountFailedScripts(run) is var scripts)

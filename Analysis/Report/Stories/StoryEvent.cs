@@ -11,10 +11,10 @@ internal sealed record StoryEvent(SimTime At, StoryEventKind Kind, string Text)
     /// <summary>The height of the block concerned; null for none.</summary>
     public ulong? Block { get; init; }
 
-    /// <summary>When the nodes' states show what it says. A stall's cause is seen after the last progress.</summary>
+    /// <summary>When the nodes' states match the text, so that a picture can show it. That is later than <see cref="At"/> for a stall, which is dated from the last progress.</summary>
     public SimTime ReportedAt { get; init; } = At;
 
-    /// <summary>Whether it tells the cause of what the headline begins with.</summary>
+    /// <summary>Whether it tells the cause of the outcome with which the headline begins.</summary>
     public bool IsKey { get; init; }
 
     /// <summary>The text without its asides.</summary>
@@ -23,10 +23,10 @@ internal sealed record StoryEvent(SimTime At, StoryEventKind Kind, string Text)
     /// <summary>The outcome that a story still names if it omits the event; null for none.</summary>
     public string? Outcome { get; init; }
 
-    /// <summary>Its kind in the timeline; null if only the full story tells it.</summary>
+    /// <summary>The series in which the short timeline counts its repeats; null if only the full story has it.</summary>
     public EventSeries? Series { get; init; }
 
-    /// <summary>The incident that it belongs to. A stall and its end have the same.</summary>
+    /// <summary>A key that the start and the end of one disruption or overload share; null for a lone event.</summary>
     public object? Episode { get; init; }
 
     /// <summary>Whether it tells a pause that went as planned.</summary>

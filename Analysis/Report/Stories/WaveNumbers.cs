@@ -23,18 +23,22 @@ internal static class WaveNumbers
         (Rollout rollout, int wave) = (all[period.Rollout], period.Wave);
         if (rollout.Procedure is not null) return null;
         int canaries = rollout.Waves.TakeWhile(candidate => candidate is Wave.Canaries).Count();
-        if (IsApart(all, period.Rollout)) return (wave + 1, rollout.Waves.Count, true);
+        if (IsApart(all, period.Rollout)) return (Number: wave + 1, Of: rollout.Waves.Count, IsApart: true);
         Rollout[] peers = [.. all.Where((candidate, index) =>
             candidate is { Restarts: true, Procedure: null } && candidate.Image == rollout.Image
                 && !IsApart(all, index))];
-        if (wave < canaries) return (0, 0, false);
+        if (wave < canaries) return (Number: 0, Of: 0, IsApart: false);
+
+        // Without a timetable, the waves are numbered by their position.
         if (!peers.Any(IsTimed) || (rollout.Waves.Count > 1 && !IsTimed(rollout)))
-            return (wave - canaries + 1, rollout.Waves.Count - canaries, false);
+            return (Number: wave - canaries + 1, Of: rollout.Waves.Count - canaries, IsApart: false);
         if (IsAtHeight(rollout)) return null;
         SimTime[] starts = [.. peers.Where(peer => !IsAtHeight(peer)).SelectMany(Starts).Distinct().Order()];
-        return (Array.IndexOf(starts, Starts(rollout).ElementAt(wave - canaries)) + 1, starts.Length, false);
+        int rank = Array.IndexOf(starts, Starts(rollout).ElementAt(wave - canaries));
+        return (Number: rank + 1, Of: starts.Length, IsApart: false);
     }
 
+    /// <summary>Whether a rollout is outside the shared timetable: it waits for the previous one, the next one waits for it, or its nodes go one by one.</summary>
     private static bool IsApart(IReadOnlyList<Rollout> all, int index) => all[index].AwaitsPrevious
         || all.ElementAtOrDefault(index + 1) is { AwaitsPrevious: true }
         || (all[index].Waves.Count > 1 && all[index].Waves.All(wave => wave is Wave.Canaries));

@@ -33,6 +33,7 @@ internal static class RankingLeaders
             ? [.. Leaders(result, decision).Prepend(candidate).Distinct()]
             : Leaders(result, decision);
 
+    /// <summary>Whether a metric counts diverged nodes, starts or runs. Only such rates have no finding's code.</summary>
     public static bool IsDivergenceLead(string metric) =>
         CountsDivergence(metric) || CountedRate.Of(metric) is { Code: null };
 
@@ -42,9 +43,11 @@ internal static class RankingLeaders
     {
         if (decision is null) return [];
         string[] order = ReportedMetrics.Deciding(result);
-        IEnumerable<MetricLead> deciding = decision.Leads.Value.Where(lead => IsReported(result, lead)).OrderBy(lead =>
-            (Array.IndexOf(order, PeriodMetrics.Plain(lead.Metric)),
-                PeriodMetrics.Find(lead.Metric)?.Period is not (null or Period.After)));
+
+        // Within a metric, the whole run and the period after the recovery come first.
+        IEnumerable<MetricLead> deciding = decision.Leads.Value.Where(lead => IsReported(result, lead))
+            .OrderBy(lead => Array.IndexOf(order, PeriodMetrics.Plain(lead.Metric)))
+            .ThenByDescending(lead => PeriodMetrics.Find(lead.Metric)?.Period is null or Period.After);
         return deciding.Concat(DivergedRunLeads(result, decision)).DistinctBy(lead => (lead.Metric, lead.Condition))
             .OrderBy(lead => lead.Metric != CountedRate.DivergedRuns.Metric);
     }
@@ -63,6 +66,7 @@ internal static class RankingLeaders
             result.Conditions.Any(condition => result.DivergedRuns.Between(set, other, condition) is { IsCost: true });
     }
 
+    /// <summary>A sum over conditions is reported once, and a period after the recovery only if the runs reach it.</summary>
     private static bool IsReported(ScenarioResult result, MetricLead lead)
     {
         if (MetricFormatter.IsWeighted(result, lead.Metric)) return lead.Condition == result.Conditions[0];
@@ -72,15 +76,20 @@ internal static class RankingLeaders
 
     private static IEnumerable<MetricLead> DivergedRunLeads(ScenarioResult result, Decision decision)
     {
+        if (!CountsRuns(result)) return [];
+
+        // If no set is eligible, all compete.
         bool hasEligible = decision.Ranking.Any(set => set.IsEligible);
         ILookup<bool, string> byEligibility =
             decision.Ranking.ToLookup(set => set.IsEligible || !hasEligible, placedSet => placedSet.Set);
-        return from condition in CountsRuns(result) ? result.Conditions : []
-               let ordered = byEligibility[true].OrderBy(set => MaxDivergedRuns(set, condition))
-               select MetricLead.Of([.. ordered], [.. byEligibility[false]], result.Sets[0],
-                   (set, other) => result.DivergedRuns.Between(set, other, condition)) into lead
-               where lead is not null
-               select lead;
+        return result.Conditions.Select(FindLead).OfType<MetricLead>();
+
+        MetricLead? FindLead(string condition)
+        {
+            string[] safestFirst = [.. byEligibility[true].OrderBy(set => MaxDivergedRuns(set, condition))];
+            return MetricLead.Of([.. safestFirst], [.. byEligibility[false]], result.Sets[0],
+                (set, other) => result.DivergedRuns.Between(set, other, condition));
+        }
 
         int MaxDivergedRuns(string set, string condition) =>
             PrintedRates.ArmOf(result, set, condition)?.RunsWithDivergence is { } runs ? runs.Events + runs.Censored

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Chooses the metrics that a report shows. Their names have no period suffix.</summary>
+/// <summary>Chooses the metrics that a report shows. Their names have no period suffix. The deciding metrics are those under <c>decides</c>, and an exposed start is one after which a node runs the wrong rules.</summary>
 internal static class ReportedMetrics
 {
     /// <summary>Without <c>decides</c>, latencies fill Results up to so many metrics.</summary>
@@ -38,14 +38,14 @@ internal static class ReportedMetrics
     public static string[] Causes(ScenarioResult result, string[] shown)
     {
         bool hasFinality = shown.Any(metric => metric.Contains("finality-p"));
-        if (!hasFinality && result is not { Curve: not null, IsArmStudy: false }) return [];
+        bool sweepsEnvironment = result is { Curve: not null, IsArmStudy: false };
+        if (!hasFinality && !sweepsEnvironment) return [];
         IEnumerable<string> measured = result.Causes.Where(metricEstimate => metricEstimate.Estimate is not null)
             .Select(estimate => estimate.Metric);
         return [.. ClientLatencies.BesideFinality.Select(metric => metric.Name).Intersect(measured).Except(shown)];
     }
 
-    /// <summary>The counts of diverged runs and starts, the deciding metrics, and what explains diverged nodes.
-    /// </summary>
+    /// <summary>An upgrade study's metrics: the counts of diverged runs and starts, the deciding metrics, and the exposed starts and their risk, which explain diverged nodes.</summary>
     public static string[] OfUpgrade(ScenarioResult result)
     {
         string[] deciding = [.. Deciding(result).DefaultIfEmpty(ExposureMetrics.Diverged.Name)];
@@ -71,7 +71,7 @@ internal static class ReportedMetrics
     private static bool HasExposure(string metric) =>
         IsAboutNodes(metric) || ExposureMetrics.All.Contains(MetricCatalogue.Named(metric));
 
-    /// <summary>Diverged runs. A comparison that counts no other starts adds its rejoins and node upgrades.</summary>
+    /// <summary>The diverged runs, if the answer opens with them. A comparison that shows no other rate of starts adds the rejoins and node upgrades, if any diverged.</summary>
     private static IEnumerable<string> Counts(ScenarioResult result)
     {
         if (!RankingLeaders.CountsRuns(result)) yield break;
@@ -84,6 +84,7 @@ internal static class ReportedMetrics
         }
     }
 
+    /// <summary>The deciding metrics or, without any, the key and expected ones, filled up with latencies.</summary>
     private static string[] OfSets(ScenarioResult result)
     {
         string[] deciding = Deciding(result), key = [.. result.KeyMetrics.Select(PeriodMetrics.Plain)];
@@ -109,7 +110,7 @@ internal static class ReportedMetrics
     private static IEnumerable<string> EstimatedMetrics(ScenarioResult result) =>
         result.Estimates.Concat(result.ClientFinality).Select(estimate => estimate.Metric);
 
-    /// <summary>Whether the result counts execution nodes first, and has any.</summary>
+    /// <summary>Whether the study is mainly about execution nodes, and has measured their exposed starts.</summary>
     public static bool CountsExposure(ScenarioResult result) => result.Divergence is { MainRole: Role.Execution } rates
         && rates.Arms.Any(arm => arm.Exposure is not null);
 
@@ -122,8 +123,7 @@ internal static class ReportedMetrics
 
     public static string MainMetric(ScenarioResult result) => result.RankingMetrics[0];
 
-    /// <summary>The deciding metrics in the written order. A study of divergence begins with the diverged runs.
-    /// </summary>
+    /// <summary>The metrics of a sweep: the deciding ones in the written order. A study of divergence begins with the diverged runs.</summary>
     public static IEnumerable<string> OfCurve(ScenarioResult result)
     {
         if (result is { Curve: null, IsArmStudy: false })
@@ -134,8 +134,7 @@ internal static class ReportedMetrics
         return result.Decides.Prepend(CountedRate.DivergedRuns.Metric).Distinct();
     }
 
-    /// <summary>Whether a verdict is on a latency that a slower network lowers. Outcomes give the clients' instead.
-    /// </summary>
+    /// <summary>Whether a verdict is on a latency that a slower network lowers, which would mislead.</summary>
     public static bool AreLoweredBySlowness(ScenarioResult result) => result.LoweredBySlowness is not []
         && result.AsksVerdict && ForQuestion(result).Intersect(result.LoweredBySlowness).Any();
 }

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The paired changes of one metric along the lines of an upgrade study's sweep.</summary>
+/// <summary>The paired changes of one metric along the lines of an upgrade study's sweep. A line is the sets that differ only in the level of the swept factor.</summary>
 internal sealed class SweepTrend(ScenarioResult result, string metric)
 {
     private readonly CurveLine[] lines = CurveLine.All(result);
@@ -40,6 +40,7 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
     /// <summary>A line's change from its first level to its last, under each condition.</summary>
     public IEnumerable<Contrast> Along(CurveLine line) => contrasts
         .Where(contrast => (contrast.Set, contrast.Reference) == (line.Points[^1].Set, line.Points[0].Set))
+        // A sum over the conditions has only one change.
         .Take(MetricFormatter.IsWeighted(result, metric) ? 1 : int.MaxValue);
 
     /// <summary>The largest difference between sets at one level, if it exceeds an insignificant trend.</summary>

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Values and paired differences of an upgrade study's arms.</summary>
+/// <summary>Formats table cells for an upgrade study's arms: their downtime, and their paired differences from the baseline.</summary>
 internal static class ArmTable
 {
     public static bool IsLowerBound(MetricEstimate? metricEstimate) =>

@@ -2,16 +2,23 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The standing of each size in a scenario that varies a node count.</summary>
+/// <summary>Words whether a set meets the limits, in a scenario whose sets differ in their number of nodes.</summary>
 internal static class CommitteeText
 {
     /// <summary>
     /// The cell or badge text: why the set is ineligible, or that it meets the limits; otherwise empty.
     /// </summary>
-    public static string Standing(CommitteeResult set) =>
-        set.Exclusion is { } place ? ResultTables.PlaceText(place) : set.MeetsLimits is true ? "meets limits" : "";
+    public static string Standing(CommitteeResult set) => set switch
+    {
+        { Exclusion: { } place } => ResultTables.PlaceText(place),
+        { MeetsLimits: true } => "meets limits",
+        _ => "",
+    };
 
-    public static Tone ToneOf(CommitteeResult set) => set.Exclusion is SetPlace.BreaksLimit or SetPlace.Halts ? Tone.Bad
-        : set.MeetsLimits is true ? Tone.Good
-        : Tone.Plain;
+    public static Tone ToneOf(CommitteeResult set) => set switch
+    {
+        { Exclusion: SetPlace.BreaksLimit or SetPlace.Halts } => Tone.Bad,
+        { MeetsLimits: true } => Tone.Good,
+        _ => Tone.Plain,
+    };
 }

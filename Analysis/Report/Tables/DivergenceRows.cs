@@ -58,7 +58,7 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
 /// <summary>Selects the rows of the divergence table, and labels their groups and structural zeros.</summary>
 internal static class DivergenceRows
 {
-    /// <summary>What every such zero assumes. No format shows one without the other.</summary>
+    /// <summary>Describes a rate that is zero because no node could diverge. The assumption must always go with it.</summary>
     public const string ByConstruction = "by construction, assuming no bug";
 
     /// <summary>The narrow cell for a zero by construction, and the note that explains it.</summary>
@@ -80,26 +80,32 @@ internal static class DivergenceRows
         from role in arms[0].Roles.Select(divergence => divergence.Role).OrderBy(role => role != result.MainRole)
         where isWhole || role == result.MainRole
             || arms.Any(arm => arm.Find(role) is { Nodes.Events: > 0 } or { Stuck.Events: > 0 })
-        let kinds = Enum.GetValues<CaseKind>().Select(kind => new CaseRow(role, [kind], []))
-            .Where(row => arms.Any(arm => row.In(arm) is { RepeatsUpgrades: false } or { Stuck: > 0 })).ToArray()
-        select (role, isWhole ? kinds.SelectMany(row => Split(row, arms, isWhole)).ToArray()
-            : role == result.MainRole ? [.. Merge(kinds, arms).SelectMany(row => Split(row, arms, isWhole))]
-            : [.. kinds.Where(row => arms.Any(arm => row.In(arm)?.Diverged.Events > 0))]);
+        select (role, ListRows(role, arms, isWhole, isMainRole: role == result.MainRole));
+
+    private static CaseRow[] ListRows(Role role, IReadOnlyList<DivergenceArm> arms, bool isWhole, bool isMainRole)
+    {
+        // A rate that only repeats that of the upgrades gets a row only for its stuck nodes.
+        CaseRow[] kinds = [.. Enum.GetValues<CaseKind>().Select(kind => new CaseRow(role, [kind], []))
+            .Where(row => arms.Any(arm => row.In(arm) is { RepeatsUpgrades: false } or { Stuck: > 0 }))];
+        if (isWhole) return [.. kinds.SelectMany(row => Split(row, arms, isWhole))];
+        if (isMainRole) return [.. Merge(kinds, arms).SelectMany(row => Split(row, arms, isWhole))];
+        return [.. kinds.Where(row => arms.Any(arm => row.In(arm)?.Diverged.Events > 0))];
+    }
 
     /// <summary>
     /// Explains the rates that are zero by construction (no node could diverge), one sentence per reason.
     /// </summary>
     public static IEnumerable<string> Reasons(
         IReadOnlyList<CaseRow> rows, IReadOnlyList<DivergenceArm> arms, bool namesArms) =>
-        from entry in arms.SelectMany(arm => rows
-            .Where(row => row.In(arm) is { ByConstruction: not null, RepeatsUpgrades: false, Diverged.Total: > 0 })
-            .SelectMany(row => row.PartsIn(arm)), (arm, part) => (arm.Name, Reason: part.ByConstruction!.Value))
-        group entry.Name by entry.Reason into names
+        from arm in arms
+        from row in rows
+        where row.In(arm) is { ByConstruction: not null, RepeatsUpgrades: false, Diverged.Total: > 0 }
+        from part in row.PartsIn(arm)
+        group arm.Name by part.ByConstruction!.Value into names
         orderby names.Key
-        select (namesArms
-            ? $"Under {Strings.Joined(names.Distinct(), "and")}, "
-                + Explained(names.Key)
-            : MetricFormatter.Capitalized(Explained(names.Key))) + ".";
+        select namesArms
+            ? $"Under {Strings.Joined(names.Distinct(), "and")}, {Explained(names.Key)}."
+            : $"{MetricFormatter.Capitalized(Explained(names.Key))}.";
 
     public static string Explained(StructuralZero reason) => reason switch
     {
@@ -120,23 +126,30 @@ internal static class DivergenceRows
     /// <summary>
     /// Merges rows without diverged or stuck nodes, but never a measured zero with a zero by construction.
     /// </summary>
-    private static IEnumerable<CaseRow> Merge(CaseRow[] rows, IReadOnlyList<DivergenceArm> arms) => rows
-        .GroupBy(row => IsNotable(row, arms) || row.Kinds is [CaseKind.OldVersion] ? row.KindLabel
-            : string.Concat(arms.Select(arm => row.In(arm)?.ByConstruction is null ? '0' : '1')))
-        .Select(same => same.First() with { Kinds = [.. same.SelectMany(row => row.Kinds)] });
+    private static IEnumerable<CaseRow> Merge(CaseRow[] rows, IReadOnlyList<DivergenceArm> arms)
+    {
+        return rows.GroupBy(MergeKey)
+            .Select(same => same.First() with { Kinds = [.. same.SelectMany(row => row.Kinds)] });
 
+        // A row's own label keeps it apart. Other rows merge if the same arms have a zero by construction.
+        string MergeKey(CaseRow row)
+        {
+            if (IsNotable(row, arms) || row.Kinds is [CaseKind.OldVersion]) return row.KindLabel;
+            return string.Concat(arms.Select(arm => row.In(arm)?.ByConstruction is null ? '0' : '1'));
+        }
+    }
+
+    /// <summary>A row, followed by any rows for its groups. The summary pools the uneventful groups as "others".</summary>
     private static CaseRow[] Split(CaseRow row, IReadOnlyList<DivergenceArm> arms, bool isWhole)
     {
         bool isSplit = IsNotable(row, arms) || (isWhole && row.Role is not (Role.Consensus or Role.Collection));
-        CaseRow[] groups = !isSplit ? [] : [.. arms.SelectMany(arm => row.In(arm)?.Groups ?? [])
+        if (!isSplit) return [row with { IsSplit = false }];
+        CaseRow[] groups = [.. arms.SelectMany(arm => row.In(arm)?.Groups ?? [])
             .Where(rate => rate.Diverged.Total + rate.Stuck > 0).Select(rate => rate.Group!.Value).Distinct()
             .OrderBy(KindRate.Rank).Select(group => row with { Groups = [group] })];
         CaseRow[] listed = [.. groups.Where(group => isWhole || IsNotable(group, arms))];
         CaseGroup[] others = [.. groups.Except(listed).SelectMany(group => group.Groups)];
-        return
-        [
-            row with { IsSplit = groups.Length > 0 }, .. listed,
-            .. others.Length > 0 ? [row with { Groups = others }] : (CaseRow[])[],
-        ];
+        CaseRow[] rows = [row with { IsSplit = groups.Length > 0 }, .. listed];
+        return others is [] ? rows : [.. rows, row with { Groups = others }];
     }
 }

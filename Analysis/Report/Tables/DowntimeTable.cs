@@ -21,43 +21,42 @@ internal static class DowntimeTable
                 set => ArmTable.Difference(result.Find(metric, set)?.VersusBaseline)));
         }
 
-        foreach (ConditionChance conditionChance in chances)
+        foreach (ConditionChance chance in chances)
         {
-            columns.Add(($"halts {Where(conditionChance)} ({Notation.Written.Text(conditionChance.Chance)})",
-                set => result.OverriddenConditions.Any(
-                    overridden => (overridden.Set, overridden.Variant) == (set, conditionChance.Condition))
-                    ? ContrastText.NotTested
-                    : Outages(PrintedRates.ArmOf(result, set, conditionChance.Condition))));
+            columns.Add(($"halts {Where(chance)} ({Notation.Written.Text(chance.Chance)})",
+                set => IsOverridden(set, chance) ? ContrastText.NotTested : Outages(ArmOf(set, chance))));
         }
 
-        foreach ((string what, Func<DivergenceArm, int> runs) in ((string, Func<DivergenceArm, int>)[])
+        AddRunCounts("sporked", arm => arm.Recovery?.Sporks ?? 0);
+        AddRunCounts("called off", arm => arm.Recovery?.CalledOff ?? 0);
+        AddRunCounts("incorrect seal", arm => arm.RunsWithWrongSeal.Events);
+
+        bool hasLowerBound = result.Sets.Any(set => ArmTable.IsLowerBound(result.Find(metric, set)));
+        return new SummaryTable("Expected downtime per upgrade (95% CI); runs that halted, and their mean outage",
+            ["", .. columns.Select(column => column.Heading)], [.. result.Sets.Select(RowOf)],
+            hasLowerBound ? [DivergenceTable.Censored] : []);
+
+        RichText[] RowOf(string set) =>
         [
-            ("sporked", arm => arm.Recovery?.Sporks ?? 0), ("called off", arm => arm.Recovery?.CalledOff ?? 0),
-            ("incorrect seal", arm => arm.RunsWithWrongSeal.Events),
-        ])
+            set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo),
+            .. columns.Select(column => column.Cell(set)),
+        ];
+
+        DivergenceArm? ArmOf(string set, ConditionChance chance) => PrintedRates.ArmOf(result, set, chance.Condition);
+
+        bool IsOverridden(string set, ConditionChance chance) => result.OverriddenConditions
+            .Any(overridden => (overridden.Set, overridden.Variant) == (set, chance.Condition));
+
+        // Adds a column for each condition under which some set has such runs.
+        void AddRunCounts(string what, Func<DivergenceArm, int> countRuns)
         {
-            foreach (ConditionChance chance in chances.Where(conditionChance =>
-                result.Sets.Any(set => PrintedRates.ArmOf(result, set, conditionChance.Condition) is { } arm
-                    && runs(arm) > 0)))
+            foreach (ConditionChance chance in chances)
             {
-                columns.Add(
-                    ($"{what} {Where(chance)}", set => PrintedRates.ArmOf(result, set, chance.Condition) is { } arm
-                    ? Invariant($"{runs(arm)}/{arm.Runs}")
-                    : "-"));
+                if (!result.Sets.Any(set => ArmOf(set, chance) is { } arm && countRuns(arm) > 0)) continue;
+                columns.Add(($"{what} {Where(chance)}",
+                    set => ArmOf(set, chance) is { } arm ? Invariant($"{countRuns(arm)}/{arm.Runs}") : "-"));
             }
         }
-
-        return new SummaryTable("Expected downtime per upgrade (95% CI); runs that halted, and their mean outage",
-            ["", .. columns.Select(column => column.Heading)],
-            [.. result.Sets.Select(set => (RichText[])
-            [
-                set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo),
-                .. columns.Select(column => column.Cell(set)),
-            ])],
-            [
-                .. result.Sets.Any(set => ArmTable.IsLowerBound(result.Find(metric, set)))
-                    ? [DivergenceTable.Censored] : (string[])[],
-            ]);
     }
 
     /// <summary>The outages and repairs, with a row for each arm; no table without a recovery runbook.</summary>
@@ -74,7 +73,10 @@ internal static class DowntimeTable
         chance.Condition is VariantComparison.BaseCase ? "as planned" : $"if {chance.Condition}";
 
     /// <summary>The cell with an arm's halted runs and mean outage. Halts that never ended count too.</summary>
-    private static RichText Outages(DivergenceArm? arm) => arm is null ? "-"
-        : Invariant($"{Math.Max(arm.Halts.Count, arm.Recovery?.Outages.Count ?? 0)}/{arm.Runs}")
-            + (arm.Recovery?.MeanOutage is { } mean ? Say($", {FormattedValue.Duration(mean)}") : "");
+    private static RichText Outages(DivergenceArm? arm)
+    {
+        if (arm is null) return "-";
+        RichText halted = $"{Math.Max(arm.Halts.Count, arm.Recovery?.Outages.Count ?? 0)}/{arm.Runs}";
+        return arm.Recovery?.MeanOutage is { } mean ? Say($"{halted}, {FormattedValue.Duration(mean)}") : halted;
+    }
 }

@@ -20,7 +20,7 @@ internal sealed record ExposureRow(string Label, KeyCell Diverged)
 /// starts that could diverge) and the risk that such a start diverges.</summary>
 internal sealed class ExposureTable(ScenarioResult result)
 {
-    /// <summary>Stands for the number of exposed starts under a cold bug, which grows with the window.</summary>
+    /// <summary>Replaces the number of exposed starts under a cold-start bug, where every start is exposed, so that the number would grow with the window.</summary>
     private const string EveryStart = "all starts";
 
     private readonly DivergenceResult rates = result.Divergence!;
@@ -72,10 +72,10 @@ internal sealed class ExposureTable(ScenarioResult result)
     public IEnumerable<ExposureRow> ByKind(DivergenceArm arm)
     {
         if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } exposure) yield break;
-        FormattedValue total = Format(exposure.Diverged).WithInterval(false);
+        FormattedValue total = Format(exposure.Diverged).WithInterval(isShown: false);
         foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in exposure.Kinds)
         {
-            FormattedValue share = FormattedValue.Of(risk)!.WithInterval(false) with { IsNarrow = true };
+            FormattedValue share = FormattedValue.Of(risk)!.WithInterval(isShown: false) with { IsNarrow = true };
             yield return new ExposureRow($"{kind.Traits().Noun}s", PerUpgrade(nodes))
             {
                 Starts = exposure.IsSplit ? PerUpgrade(starts) : new KeyCell(""),
@@ -111,21 +111,25 @@ internal sealed class ExposureTable(ScenarioResult result)
             [row.Label, row.Diverged.Content, row.Starts.Content, row.Risk.Content];
     }
 
-    /// <summary>The formula's risks by time behind, and how the simulated starts compare; none without such starts.
-    /// </summary>
+    /// <summary>A table of the calculated risk by how far a node is behind, with the simulated starts for comparison; none without exposed starts.</summary>
     public IEnumerable<SummaryTable> ByTimeBehind()
     {
         if (RiskCurve.Compute(rates) is not [_, ..] curves) yield break;
         IEnumerable<string> times = RiskCurveSummary.Times.Select(time => Time(time).Text);
+        string note = $"The formula is 1 − (1 − p)^chunks, with {Notation.ChunkRate.Text(curves[0].ChunksPerSecond)}"
+            + (curves.Length > 1 ? " in the first row." : ".");
         yield return new SummaryTable("Risk of an exposed start by its time behind, from the formula",
-            ["", .. times, "simulated starts that diverged", "by the formula"],
-            [.. curves.Select(RiskCurveSummary.Of).Select((summary, i) => (RichText[])
+            ["", .. times, "simulated starts that diverged", "by the formula"], [.. curves.Select(RowOf)], [note]);
+
+        RichText[] RowOf(RiskCurve curve)
+        {
+            var summary = RiskCurveSummary.Of(curve);
+            return
             [
-                NameOf(curves[i], curves), .. summary.Risks.Select(RiskText.Percent),
+                NameOf(curve, curves), .. summary.Risks.Select(RiskText.Percent),
                 Invariant($"{(summary.Censored > 0 ? "≥" : "")}{summary.Diverged}/{summary.Starts}"),
                 Invariant($"{summary.Expected:0.0}"),
-            ])],
-            [$"The formula is 1 − (1 − p)^chunks, with {Notation.ChunkRate.Text(curves[0].ChunksPerSecond)}"
-                + (curves.Length > 1 ? " in the first row." : ".")]);
+            ];
+        }
     }
 }

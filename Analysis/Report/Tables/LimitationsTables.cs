@@ -31,6 +31,7 @@ internal static class LimitationsTables
         ("refuses too-new software", "a new image processes old blocks"),
     ];
 
+    /// <summary>The goals of an upgrade mechanism, with Roman numerals. Results number goals and limitations from 1.</summary>
     public static readonly IReadOnlyList<(string Number, string Text)> Goals =
     [
         ("i", "upgrade all roles"), ("ii", "no coordinated restarts"), ("iii", "no doubt about a block's rules"),
@@ -61,7 +62,7 @@ internal static class LimitationsTables
             Row("stuck orderings", "it does not diverge, but never works again",
                 mechanism => CountCell(mechanism, OrderingOutcome.Stuck, mechanism.Orderings)),
             Row("in flow-go", "",
-                mechanism => new MechanismCell(Ordering.NameOf(mechanism.InFlowGo), Tone.Plain, null, "")),
+                mechanism => new MechanismCell(Ordering.NameOf(mechanism.InFlowGo), Tone.Plain, Run: null, Story: "")),
         ];
     }
 
@@ -77,16 +78,7 @@ internal static class LimitationsTables
                    orderingResult => orderingResult.Ordering == ordering))).ToArray()
            where cells.Any(cell => cell.Result is { } known && isWanted(known.Outcome))
            let label = Ordering.NameOf(ordering.Role) + PlainTable.GroupMark + Described(ordering)
-           select new MechanismRow(label.Text, "",
-           [
-               .. cells.Select(cell => cell.Result is not { } orderingResult
-                   ? new MechanismCell("?", Tone.Plain, null, "")
-                   : new MechanismCell(
-                       Words(orderingResult.Outcome)
-                           + (orderingResult.Limitation is { } number ? Invariant($" ({number})") : ""),
-                       orderingResult.Outcome >= OrderingOutcome.Stuck ? Tone.Bad : Tone.Plain,
-                       orderingResult.Run, Story(cell.Mechanism, orderingResult))),
-           ])
+           select new MechanismRow(label.Text, "", [.. cells.Select(cell => OrderingCell(cell.Mechanism, cell.Result))])
            { GroupedLabel = label },
     ];
 
@@ -99,11 +91,13 @@ internal static class LimitationsTables
     /// <summary>
     /// Describes an order of events: <c>restore after activation, state from before activation, new image</c>.
     /// </summary>
-    public static string Described(Ordering ordering) =>
-        ordering.Event == OrderingEvent.None ? $"no event, {(ordering.IsImageNew ? "new image staged" : "old image")}"
-        : $"{Words(ordering.Event)} {Words(ordering.Time)}"
-            + (ordering.State == ordering.Time ? "" : $", state from {Words(ordering.State)}")
-            + (ordering.IsImageNew ? ", new image" : ", old image");
+    public static string Described(Ordering ordering)
+    {
+        if (ordering.Event == OrderingEvent.None)
+            return ordering.IsImageNew ? "no event, new image staged" : "no event, old image";
+        string state = ordering.State == ordering.Time ? "" : $", state from {Words(ordering.State)}";
+        return $"{Words(ordering.Event)} {Words(ordering.Time)}{state}, {(ordering.IsImageNew ? "new" : "old")} image";
+    }
 
     /// <summary>An ordering with its role, in one line.</summary>
     public static string Label(Ordering ordering) => $"{Ordering.NameOf(ordering.Role)}, {Described(ordering)}";
@@ -117,12 +111,32 @@ internal static class LimitationsTables
             _ => Invariant($"It diverges: {Limitations[result.Limitation!.Value - 1].Present}."),
         };
 
-    private static MechanismCell LimitationCell(MechanismResult mechanism, CriterionResult criterion) => new(
-        criterion.IsMet switch { true => "yes", false => "no", null => "?" },
-        criterion.IsMet switch { true => Tone.Good, false => Tone.Bad, null => Tone.Plain }, criterion.Run,
-        StoryOf(mechanism, criterion.Run) ?? $"{mechanism.Name}: " + (criterion.IsMet is false
-            ? $"{Limitations[criterion.Number - 1].Present}."
-            : $"this run tests whether it {Limitations[criterion.Number - 1].Removed}."));
+    /// <summary>An ordering's outcome, with the number of the limitation that causes it.</summary>
+    private static MechanismCell OrderingCell(MechanismResult mechanism, OrderingResult? result)
+    {
+        if (result is null) return new("?", Tone.Plain, Run: null, Story: "");
+        string limitation = result.Limitation is { } number ? Invariant($" ({number})") : "";
+        Tone tone = result.Outcome >= OrderingOutcome.Stuck ? Tone.Bad : Tone.Plain;
+        return new(Words(result.Outcome) + limitation, tone, result.Run, Story(mechanism, result));
+    }
+
+    private static MechanismCell LimitationCell(MechanismResult mechanism, CriterionResult criterion)
+    {
+        (string text, Tone tone) = criterion.IsMet switch
+        {
+            true => ("yes", Tone.Good),
+            false => ("no", Tone.Bad),
+            null => ("?", Tone.Plain),
+        };
+        return new(text, tone, criterion.Run, StoryOf(mechanism, criterion.Run) ?? DescribeTest());
+
+        string DescribeTest()
+        {
+            (string removed, string present) = Limitations[criterion.Number - 1];
+            if (criterion.IsMet is false) return $"{mechanism.Name}: {present}.";
+            return $"{mechanism.Name}: this run tests whether it {removed}.";
+        }
+    }
 
     private static MechanismCell GoalsCell(MechanismResult mechanism)
     {
@@ -139,6 +153,8 @@ internal static class LimitationsTables
         MechanismResult mechanism, OrderingOutcome outcome, IReadOnlyList<OrderingResult> all)
     {
         OrderingResult[] found = [.. all.Where(ordering => ordering.Outcome == outcome)];
+
+        // If no ordering has the outcome, the example is a restore onto the new image after the activation.
         OrderingResult? shown = found.FirstOrDefault() ?? all.FirstOrDefault(result => result.Ordering.IsImageNew
             && result.Ordering is { Event: OrderingEvent.Restore, Time: UpgradePeriod.AfterActivation });
         return new MechanismCell(Invariant($"{found.Length} of {all.Count}"), found.Length > 0 ? Tone.Bad : Tone.Plain,

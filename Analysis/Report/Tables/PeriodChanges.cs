@@ -4,7 +4,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>How far each latency of a rollout lies from its value before, paired by run.</summary>
+/// <summary>The table of how each latency changes during and after a rollout, from its value before it in the same run.</summary>
 internal static class PeriodChanges
 {
     public static readonly Period[] Later = [Period.During, Period.Recovery, Period.After];
@@ -23,6 +23,7 @@ internal static class PeriodChanges
         return rows is [] ? [] : [new SummaryTable(title, ["", .. Later.Select(NameOf)], rows, [])];
     }
 
+    /// <summary>The sets and conditions for which the release's impact was measured.</summary>
     public static SamplePeriods[] SamplesOf(ScenarioResult result) => [.. SamplePeriods.All(result)
         .Where(sample => PrintedRates.ArmOf(result, sample.Set, sample.Condition)?.Impact?.Measures.Count > 0)];
 

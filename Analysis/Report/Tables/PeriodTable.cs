@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The latencies by period, for the details of an upgrade whose Results are about something else.</summary>
+/// <summary>The table of latencies before, during and after an upgrade. It goes into the details if the main results are about something else.</summary>
 internal static class PeriodTable
 {
     public static SummaryTable[] Build(ScenarioResult result, SamplePeriods[] samples)
@@ -19,6 +19,7 @@ internal static class PeriodTable
         ];
     }
 
+    /// <summary>A row's label: the latency, followed by the set and condition if there are several.</summary>
     public static RichText Label(ScenarioResult result, string latency, SamplePeriods sample)
     {
         string name = sample.Set + (sample.Condition == result.Conditions[0] ? "" : $"@{sample.Condition}");

@@ -14,7 +14,7 @@ internal sealed class ResultCells(ScenarioResult result)
 {
     private readonly Dictionary<string, double?> smallestGaps = [];
 
-    /// <inheritdoc cref="ReportedMetrics.Deciding"/>
+    /// <summary>The metrics under <c>decides</c>, in the written order.</summary>
     public string[] Deciding { get; } = ReportedMetrics.Deciding(result);
 
     /// <summary>An estimate, of the absolute value where sets are compared by that.</summary>
@@ -61,13 +61,14 @@ internal sealed class ResultCells(ScenarioResult result)
         FormattedValue share = rate.WithInterval(DivergenceTable.HasRates(rates)) with { IsNarrow = true };
         RichText counts = $"{count.Events} of {count.Total}";
         RichText interval = share.Ends(UnitAt.Last, "-") is { } ends ? Say($" ({ends})") : "";
+        RichText words = (count.Censored > 0 ? "at least " : "") + counts;
+        if (count is { Events: 0, Censored: > 0 }) words = $"an unknown number of {count.Total}";
         return new KeyCell(isZeroByConstruction ? counts + DivergenceRows.ZeroMark : share.Marked(counts) + interval)
         {
             Value = share,
             IsZeroByConstruction = isZeroByConstruction,
             Amount = isZeroByConstruction ? counts : share.Marked(counts),
-            Words = count is { Events: 0, Censored: > 0 } ? Say($"an unknown number of {count.Total}")
-                : (count.Censored > 0 ? "at least " : "") + counts,
+            Words = words,
         };
     }
 
@@ -77,6 +78,8 @@ internal sealed class ResultCells(ScenarioResult result)
         if (CountedRate.Of(metric.Name) is { } rate)
         {
             if (rate.In(arm) is not { } count) return null;
+
+            // A rate with a code is one that a finding warns of, such as halts.
             Tone tone = rate.Code is not null && count.Events > 0 ? Tone.Bad : Tone.Plain;
             return Format(result.Divergence!, count, rate.IsZeroByConstruction(arm))! with { Tone = tone };
         }
@@ -96,7 +99,7 @@ internal sealed class ResultCells(ScenarioResult result)
         return isRate && mean.High == 0 ? DivergenceRows.ZeroCell(value) : new KeyCell(value);
     }
 
-    /// <summary>What the digits must resolve, so that sets with a verdict do not print alike.</summary>
+    /// <summary>The difference that a metric's digits must resolve, so that significantly different sets print differently.</summary>
     private double? SmallestGap(string metric)
     {
         string plain = PeriodMetrics.Plain(metric);

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// rank.</summary>
 internal static class ResultTables
 {
-    /// <summary>How many metrics a table has that the scenario did not ask for.</summary>
+    /// <summary>The most metrics that a table shows without the scenario asking for them.</summary>
     public const int MaxRows = 9;
 
     /// <summary>The heading of an effect, which every table gives as the paired difference alone.</summary>
@@ -24,15 +24,17 @@ internal static class ResultTables
     /// <summary>
     /// Replaces a signed estimate with the estimate of its absolute value, if sets are compared by absolute value.
     /// </summary>
-    public static MetricEstimate? AsCompared(MetricEstimate? metricEstimate) => metricEstimate is null
-        || metricEstimate.Compared == metricEstimate.Estimate ? metricEstimate
-        : metricEstimate with { Estimate = metricEstimate.Compared, SkewedMean = null };
+    public static MetricEstimate? AsCompared(MetricEstimate? metricEstimate)
+    {
+        if (metricEstimate is null || metricEstimate.Compared == metricEstimate.Estimate) return metricEstimate;
+        return metricEstimate with { Estimate = metricEstimate.Compared, SkewedMean = null };
+    }
 
     /// <summary>A set's rank in words. Only the leader and sets equivalent to it are called best, and only without
     /// symptoms that a rival lacks.</summary>
     public static string PlaceText(ScenarioResult result, string set) => Standing(result, set).Text;
 
-    /// <summary>The <see cref="PlaceText(ScenarioResult, string)"/>, and whether it leaves the rank open.</summary>
+    /// <summary>A set's rank in words, and whether the rank is still undecided.</summary>
     public static (string Text, bool IsOpen) Standing(ScenarioResult result, string set) =>
         result.Decision!.PlaceOf(set) switch
         {
@@ -68,6 +70,7 @@ internal static class ResultTables
         _ => throw new InvalidOperationException($"{place} has no text"),
     };
 
+    /// <summary>An estimate with its interval. The runs with any failure follow, or else a mean that is far from the median, and the number of runs if some lack the value.</summary>
     public static RichText Cell(ScenarioResult result, MetricFormatter format, MetricEstimate? metricEstimate)
     {
         if (metricEstimate?.Estimate is not { } estimate) return "-";
@@ -79,8 +82,8 @@ internal static class ResultTables
                 + Say($" ({FormattedValue.Of(share, Notation.WholePercent).Interval(UnitAt.Last)})");
         }
 
-        return text + (metricEstimate.SkewedMean is { } mean ? $", mean {format.Number(mean)}" : "")
-            + (estimate.Runs == result.Seeds ? "" : Invariant($" (n={estimate.Runs})"));
+        if (metricEstimate.SkewedMean is { } mean) text += $", mean {format.Number(mean)}";
+        return text + (estimate.Runs == result.Seeds ? "" : Invariant($" (n={estimate.Runs})"));
     }
 
     public static string Interval(ScenarioResult result) => result.Seeds < Median.Min ? "" : " (90% CI)";

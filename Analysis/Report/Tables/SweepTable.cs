@@ -48,21 +48,21 @@ internal sealed class SweepTable(ScenarioResult result)
         result.Conditions.Any(condition => result.Sets.Any(set =>
             result.Find(metric, set, condition)?.Estimate is { } estimate && matches(estimate)));
 
-    /// <summary>A table per metric and condition, with all that the Answer tells.</summary>
+    /// <summary>The detailed tables: one for each metric and condition that has values.</summary>
     public IEnumerable<SummaryTable> All() =>
         from shown in Metrics(result).Union(SweepCurve.ByPeriod(result, requested).Select(ForDisplay))
         from condition in result.Conditions
         where result.Sets.Any(set => result.Find(shown, set, condition)?.Estimate is not null)
         select Table([shown], [condition]).Ungrouped();
 
-    /// <summary>The deciding metrics and what explains them, under all conditions; null if the main one is weighted by
-    /// their chances, or a latency needs its periods and causes beside it.</summary>
+    /// <summary>The table for Results: the deciding metrics and what explains them, under all conditions. Null if the usual Results fit better: the main metric is weighted over the conditions, a latency needs its periods and causes beside it, or the metrics mix means and medians.</summary>
     public SummaryTable? Key()
     {
         if (requested is []) return null;
         if (result.Conditions.Count > 1 && MetricFormatter.IsWeighted(result, ReportedMetrics.MainMetric(result)))
             return null;
-        if (result is not { Curve: null, Causes: [] } && LatencySubject.IsAboutLatency(result)) return null;
+        bool hasCurveOrCauses = result.Curve is not null || result.Causes is not [];
+        if (hasCurveOrCauses && LatencySubject.IsAboutLatency(result)) return null;
         if (requested.DistinctBy(metric => MetricCatalogue.Named(metric).IsWindowMetric).Count() > 1) return null;
         IEnumerable<string> causes = ReportedMetrics.OfUpgrade(result)
             .Where(metric => ExposureMetrics.All.Contains(MetricCatalogue.Named(metric)));
@@ -104,10 +104,10 @@ internal sealed class SweepTable(ScenarioResult result)
         return [name, .. row.Select(cell => cell?.Content ?? "-")];
     }
 
-    /// <summary>The row's label has no key.</summary>
+    /// <summary>The estimate behind each cell of a row. The first cell is the label, which has none.</summary>
     private static EstimateKey?[] KeysOf(KeyCell?[] row) => [null, .. row.Select(cell => cell?.Key)];
 
-    /// <summary>Halts and exposed starts need no row of zeros.</summary>
+    /// <summary>Whether a row has a value. For harms such as halts, and for exposed starts, it must be above 0.</summary>
     private static bool IsWorthShowing(string metric, KeyCell?[] row)
     {
         bool keepsZeros = CountedRate.Of(metric)?.Code is null && metric != ExposureMetrics.Starts.Name;
@@ -119,9 +119,10 @@ internal sealed class SweepTable(ScenarioResult result)
         MetricDefinition known = MetricCatalogue.Named(metric);
         string scope =
             conditions is [var only] ? MetricFormatter.Under(only, result, metric) : PeriodText.Over(result, metric);
-        return MetricFormatter.Capitalized(result.Labelled(metric).DisplayName)
-            + CompressionText.ClockOf(result, metric) + (known == WindowMetrics.Halted ? " in the window" : "")
-            + $" by {result.Arms[0].Factors[0].Factor}{scope} ({(known.IsWindowMetric ? "95" : "90")}% CI)";
+        string name = result.Labelled(metric).DisplayName + CompressionText.ClockOf(result, metric);
+        if (known == WindowMetrics.Halted) name += " in the window";
+        string level = known.IsWindowMetric ? "95" : "90";
+        return $"{MetricFormatter.Capitalized(name)} by {result.Arms[0].Factors[0].Factor}{scope} ({level}% CI)";
     }
 
     /// <summary>A metric's row, and that of its calculated risk.</summary>

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>One or a few sentences of an answer, with their figures.</summary>
+/// <summary>One or a few sentences of an answer, with the measured values in them.</summary>
 /// <param name="Label">The label of its row in Assumptions; null for other claims.</param>
 internal sealed record AnswerClaim(Section Section, RichText Content, string? Label = null)
 {
@@ -41,13 +41,13 @@ internal sealed record AnswerContent
     /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>
     public SummaryTable? Key { get; init; }
 
-    /// <summary>Rows for Results with the values that it quotes, if the table there is about something else.</summary>
+    /// <summary>Extra lines for Results with values that the sentences quote, if its table is about something else.</summary>
     public IReadOnlyList<RichText> Values { get; init; } = [];
 
     /// <summary>The size of the study; null for the usual wording.</summary>
     public string? Size { get; init; }
 
-    /// <summary>Appends each section of the second to that of the first.</summary>
+    /// <summary>Appends each section of the second to that of the first. For the recommended sets, the key table and the size, the first that has any wins.</summary>
     public static AnswerContent operator +(AnswerContent first, AnswerContent? second) => second is null ? first : new()
     {
         Verdict = [.. first.Verdict, .. second.Verdict],

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says whether any set beats the baseline, where there is neither a single winner nor a trade-off.</summary>
+/// <summary>Says whether any set beats the baseline, where there is neither a single winner nor a trade-off. To beat is to be significantly better beyond the equivalence margin. To be ahead is to have a significant gain of any size.</summary>
 internal sealed class BaselineLine(ScenarioResult result, Decision decision, DisplayNames names)
 {
     /// <summary>More sets are only counted, as a sweep gives them long names.</summary>
@@ -16,15 +16,20 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     private bool IsBaselineRuledOut => decision.PlaceOf(standing.Baseline).Place >= SetPlace.BreaksLimit;
 
     /// <summary>The sentences on a set that beats the baseline, or is ahead of it.</summary>
-    /// <param name="explained">The sets whose standing against it the next sentence gives.</param>
+    /// <param name="explained">The sets to leave out, as the next sentence compares them with the candidate.</param>
     public string About(string candidate, string[] explained)
     {
         bool beats = standing.Improvers.Contains(candidate);
         string first = beats ? DescribeWin(candidate, explained) : DescribeLead(candidate);
         string[] others = [.. (beats ? standing.Improvers.Intersect(leaders) : standing.Ahead).Except([candidate])];
         if (others is []) return first;
-        string verb = beats ? (others is [_] ? "also beats" : "also beat")
-            : (others is [_] ? "is also ahead of" : "are also ahead of");
+        string verb = (beats, isOne: others.Length == 1) switch
+        {
+            (true, true) => "also beats",
+            (true, false) => "also beat",
+            (false, true) => "is also ahead of",
+            (false, false) => "are also ahead of",
+        };
         return $"{first} {NameOthers(others)} {verb} {Baseline}{Flaws(others)}.";
     }
 
@@ -35,7 +40,7 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
         if (rivals.Select(GainAndLoss).FirstOrDefault(text => text is not null) is { } mixed) return mixed;
         if (Array.FindAll(rivals, IsLikelyBetter) is [_, ..] likely)
         {
-            // It asks for seeds only if the forecast says that they can decide, as Next does.
+            // Prefer a comparison that more seeds can decide: only then does the text ask for them, as the section Next does.
             Contrast nearest = likely.SelectMany(standing.ContrastsOf).Where(contrast => contrast.IsLikely)
                 .MaxBy(contrast => contrast.SeedsToDecide is not null)!;
             return $"{names.Sets(likely)} {(likely is [_] ? "is" : "are")} likely better than {Baseline}, but "

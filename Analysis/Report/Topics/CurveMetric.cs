@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Chooses the conditions and the lines of a sweep for which the Answer reports one metric.</summary>
+/// <summary>Chooses the conditions and the lines of a sweep for which the Answer reports one metric. A line is the sets that differ only in the swept level.</summary>
 /// <param name="isFirst">Whether the Answer tells no other metric before it.</param>
 internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, string metric, bool isFirst)
 {
@@ -16,7 +16,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     /// <summary>Null where the levels are not compared with each other.</summary>
     private readonly SweepTrend? trend = result is { Curve: null, Arms.Count: > 0 } ? new(result, metric) : null;
 
-    /// <inheritdoc cref="CurveValues.NamesAxis"/>
+    /// <summary>Whether to name the swept factor; false if an earlier sentence has.</summary>
     public bool NamesAxis { get; init; } = true;
 
     private CurveValues[] Curves => field ??=
@@ -31,7 +31,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
            },
     ];
 
-    /// <summary>The code of the finding whose runs it counts on every line; null for none.</summary>
+    /// <summary>The code of the finding, such as <c>halt</c>, whose runs the sentences count in full; null for none.</summary>
     public string? CountedProblem
     {
         get
@@ -42,6 +42,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         }
     }
 
+    /// <summary>The metric as a count of runs or starts; null if it is none.</summary>
     private CountedRate? Counted => result.Divergence is null ? null : CountedRate.Of(metric);
 
     private string[] MeasuredConditions => field ??=
@@ -56,7 +57,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         return [MetricFormatter.Capitalized(DecisionText.NotMeasured(result, shownMetric)) + "."];
     }
 
-    /// <summary>An undisturbed sample stands in for every period, but says nothing about a disturbance.</summary>
+    /// <summary>Whether a set has a value. A metric of the time during a disturbance has none in undisturbed runs.</summary>
     private bool HasValue(string set, string condition)
     {
         if (cells.Format(shownMetric, set, condition) is null) return false;
@@ -64,8 +65,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
             || SamplePeriods.Of(result, set, condition) is { HasDuring: true };
     }
 
-    /// <summary>Harms are counted under every condition. Other values are of the first that measures them, and of the
-    /// one with the clearest trend.</summary>
+    /// <summary>Counts are reported under every condition. Other values only under the first that measures them, and the one with the steepest trend.</summary>
     private IEnumerable<string> Conditions()
     {
         if (Counted is not null) return MeasuredConditions;
@@ -73,23 +73,24 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         return MeasuredConditions.Where((condition, i) => i == 0 || condition == clearest);
     }
 
-    /// <summary>Whether a line is reported. A line of zeros is only under the first condition, and for a harm such as a
-    /// halt only if that is the first metric.</summary>
+    /// <summary>Whether a line is reported. One with only zeros is reported only under the first condition, and for a harm such as a halt only if that is the first metric.</summary>
     private bool IsReported(CurveLine line, string condition)
     {
         if (line.Points.Any(point => result.IsCancelled(point.Set, condition))) return false;
-        if (condition == MeasuredConditions[0] && (isFirst || Counted?.Code is null)) return true;
-        return line.Points.Any(point =>
-            cells.Format(shownMetric, point.Set,
-                condition)?.Value is not (null or { Value: 0, Censoring: CensoringKind.None }));
+        bool isHarm = Counted?.Code is not null;
+        if (condition == MeasuredConditions[0] && (isFirst || !isHarm)) return true;
+        return line.Points.Select(point => cells.Format(shownMetric, point.Set, condition)?.Value)
+            .Any(value => value is not (null or { Value: 0, Censoring: CensoringKind.None }));
     }
 
     private string Verdict(CurveLine line, string condition)
     {
         // The verdict on the diverged runs covers the other measures of divergence.
         if (!isFirst && RankingLeaders.IsDivergenceLead(metric)) return "";
-        // The test compares the first written level with the last, which a reader takes for the curve's ends.
-        if (new[] { line.Points[0], line.Points[^1] }.Except([line.Ascending[0], line.Ascending[^1]]).Any()) return "";
+        // The test compares the first written level with the last. A reader would take that for the printed ends.
+        bool testsOtherEnds =
+            new[] { line.Points[0], line.Points[^1] }.Except([line.Ascending[0], line.Ascending[^1]]).Any();
+        if (testsOtherEnds) return "";
         return trend?.Along(line).FirstOrDefault(contrast => contrast.Condition == condition) switch
         {
             null or { IsEqual: true } or { CannotDiffer: true } => "",

@@ -77,11 +77,11 @@ internal sealed class CurveText(ScenarioResult result)
         return $"To see which sizes these settings support, add 'limits', such as {example}.";
     }
 
-    /// <summary>What the file names comes first. If it ranks no sets, that is the metric of its limit.</summary>
+    /// <summary>The metrics to report, those that the file names first. If it has limits and ranks no sets, that is the metric of the limit that bounds the sweep.</summary>
     private IEnumerable<string> Metrics()
     {
-        if (limits.Applies && result is { HasDefaultMetric: true, Curve: null or { Levels: [] } })
-            return [limits.Binding.Metric];
+        bool ranksNoSets = result is { HasDefaultMetric: true, Curve: null or { Levels: [] } };
+        if (limits.Applies && ranksNoSets) return [limits.Binding.Metric];
         bool isNamed = result.NamesMetric && CurveLine.NumericFactor(result) is not null;
         return ReportedMetrics.OfCurve(result).OrderBy(metric => isNamed && !result.Decides.Contains(metric));
     }
@@ -94,7 +94,8 @@ internal sealed class CurveText(ScenarioResult result)
             .Where(harm => result.Divergence!.Arms.Any(arm => PrintedRates.CountOf(arm, harm)?.Events > 0));
     }
 
-    /// <param name="verdicts">Null if the values are the verdict.</param>
+    /// <summary>The verdicts, with the curves' sentences as their evidence; empty if the file judges no metric.</summary>
+    /// <param name="verdicts">Null to make those sentences the verdict.</param>
     private AnswerContent WithLines(RichText? verdicts)
     {
         if (!result.JudgesMetrics) return new();

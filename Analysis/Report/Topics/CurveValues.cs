@@ -26,6 +26,7 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
 
     public bool HasEveryLine => ReportedLines.Length == lines.Length;
 
+    /// <summary>The metric as a count of runs or starts; null if it is none.</summary>
     private CountedRate? Counted => result.Divergence is null ? null : CountedRate.Of(metric);
 
     private CurveLine[] ReportedLines => field ??= lines.Length <= MaxLines ? lines
@@ -98,9 +99,10 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
     {
         RichText value = cells.Words(metric, set, condition);
         if (Counted is not { } rate || cells.Format(metric, set, condition) is null) return value;
-        return $"in {value}{(hasNoun ? $" {rate.NounFor(0)}" : "")}";
+        return $"in {value}{(hasNoun ? $" {rate.NounFor(total: 0)}" : "")}";
     }
 
+    /// <summary>The points whose values are printed: all or, of too many, the ends and the extremes.</summary>
     private (string Set, FactorLevel Level)[] Quoted(CurveLine line)
     {
         // An environment's levels are in order already, from the mildest.

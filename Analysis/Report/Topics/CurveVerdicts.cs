@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// sentence.</summary>
 internal sealed class CurveVerdicts(ScenarioResult result)
 {
-    /// <summary>Null if no level ranks any sets.</summary>
+    /// <summary>Sentences such as <c>At every level, fast is best.</c> Null if no level ranks any sets.</summary>
     public string? Describe(SweepCurve curve)
     {
         if (curve.Levels is [] || AnswerSubjects.HasNoRisk(result)) return null;
@@ -29,6 +29,7 @@ internal sealed class CurveVerdicts(ScenarioResult result)
             level.Factors.Select(SweepLabels.InWords).DefaultIfEmpty("the scenario's own values"))), "and");
     }
 
+    /// <summary>The verdict among all sets and, if it adds something, that among the sets that flow-go has.</summary>
     private string Verdicts(CurveLevel level)
     {
         string ofAll = Verdict(level, level.Decision);
@@ -63,8 +64,8 @@ internal sealed class CurveVerdicts(ScenarioResult result)
             if (!why.IsObstacle && standing.Improvers is [var better, ..] && level.Result.MayBeBest(better))
                 return $"{Named([better])} beats {Named([standing.Baseline])}, but is not shown to be best";
             IReadOnlyList<string> beaten = decision.At(SetPlace.Beaten);
-            return DescribeReason(why)
-                + (beaten is [] ? "" : $"; {Named(beaten)} {(beaten is [_] ? "is" : "are")} beaten");
+            if (beaten is []) return DescribeReason(why);
+            return $"{DescribeReason(why)}; {Named(beaten)} {(beaten is [_] ? "is" : "are")} beaten";
         }
 
         string DescribeReason(NoVerdict why) => new NoVerdictText(level.Result, why, set => Named([set]))
@@ -81,8 +82,8 @@ internal sealed class CurveVerdicts(ScenarioResult result)
         string DescribeWinners()
         {
             string typically = decision.Gains is [var gain, ..] ? ContrastText.InTypicalRuns(gain) : "";
-            if (decision.Gains.Select(contrast => PeriodMetrics.Find(contrast.Metric)?.Period).Distinct().ToArray()
-                is [{ } period] && !SamplePeriods.AreWholeRuns(level.Result))
+            var periods = decision.Gains.Select(entry => PeriodMetrics.Find(entry.Metric)?.Period).Distinct().ToArray();
+            if (periods is [{ } period] && !SamplePeriods.AreWholeRuns(level.Result))
                 typically = $" {PeriodMetrics.When(period)}{typically}";
             string[] leaders = [.. decision.Winners.Union(decision.NotRuledOut)];
             if (leaders is not [var only]) return $"{Named(leaders)} share the lead{typically}";
@@ -102,9 +103,10 @@ internal sealed class CurveVerdicts(ScenarioResult result)
                 return $"only {Named(leaders)} {standing}{despite}";
             }
 
-            return $"{Named(leaders)} {(isBest ? SymptomText.IsBest(level.Result, only) : "leads")}"
-                + (outsideLimits > 0 ? " within the limits" : "") + typically + despite
-                + (worse is [] ? "" : $", but is worse in {OverrideText.Named(worse)}");
+            string verb = isBest ? SymptomText.IsBest(level.Result, only) : "leads";
+            string within = outsideLimits > 0 ? " within the limits" : "";
+            string caveat = worse is [] ? "" : $", but is worse in {OverrideText.Named(worse)}";
+            return $"{Named(leaders)} {verb}{within}{typically}{despite}{caveat}";
         }
     }
 }

@@ -5,11 +5,12 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The summary of a comparison of parameter sets.</summary>
+/// <summary>Assembles the verdict, evidence and notes for a comparison of parameter sets.</summary>
 internal static class DecisionText
 {
     private const string OtherMetricAdvice = "name another metric under 'decides'";
 
+    /// <param name="marked">The same result, with "(not in flow-go)" in the sets' names where that applies.</param>
     public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
     {
         Decision decision = result.Decision!;
@@ -74,17 +75,18 @@ internal static class DecisionText
     }
 
     /// <summary>Names the first set without avoidable symptoms, if the leader has some.</summary>
-    private static string? NameAlternative(ScenarioResult result) =>
-        result is { Decision: { Outcome: DecisionOutcome.Winner, Leader: { } leader } decision }
-        && !result.MayBeBest(leader)
-        && decision.Ranking.FirstOrDefault(placedSet => placedSet.IsEligible
-            && result.MayBeBest(placedSet.Set)) is { Set: var other }
-            ? $"{other} is the next choice if you cannot accept the problem of {leader} ("
-                + result.AvoidableSymptomsOf(leader).Select(scopedSymptom => SymptomText.Noun(scopedSymptom.Symptom))
-                    .FirstOrDefault("lost transactions") + ")."
-            : null;
+    private static string? NameAlternative(ScenarioResult result)
+    {
+        if (result.Decision is not { Outcome: DecisionOutcome.Winner, Leader: { } leader } decision) return null;
+        if (result.MayBeBest(leader)) return null;
+        PlacedSet? next = decision.Ranking.FirstOrDefault(placed => placed.IsEligible && result.MayBeBest(placed.Set));
+        if (next is null) return null;
+        string problem = result.AvoidableSymptomsOf(leader).Select(scoped => SymptomText.Noun(scoped.Symptom))
+            .FirstOrDefault("lost transactions");
+        return $"{next.Set} is the next choice if you cannot accept the problem of {leader} ({problem}).";
+    }
 
-    /// <summary>Says which metric ranks the sets, if the scenario names none; otherwise null.</summary>
+    /// <summary>A row of Assumptions on the metric that ranks the sets. Its text is null if the scenario names one.</summary>
     public static (string Label, RichText? Text) DefaultMetric(ScenarioResult result) =>
         ("ranking", !result.HasDefaultMetric ? null
             : $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.");
@@ -131,13 +133,16 @@ internal static class DecisionText
         : [];
 
     /// <summary>A note on whether the model's assumptions were tested.</summary>
-    public static IEnumerable<string> Model(ScenarioResult result) =>
-        UnchangedText.Tested(result) is [_, ..] tested
-            && result.Problems.All(problem => problem.Kind != ProblemKind.VerdictReversed)
-            ? [$"No verdict was reversed with {Capped(tested, "or")}."]
-        : result is { Assumptions.Count: > 0, Challenges.Count: 0, Decision.Outcome: DecisionOutcome.Winner }
-            ? [(result.IsStudy ? "'flowsim sensitivity' varies the study's inputs and"
-                : "'flowsim robustness' varies") + $" the {Count(result.Assumptions.Count, "model assumption")} "
-                + "behind this."]
-        : [];
+    public static IEnumerable<string> Model(ScenarioResult result)
+    {
+        string[] tested = UnchangedText.Tested(result);
+        if (tested is not [] && result.Problems.All(problem => problem.Kind != ProblemKind.VerdictReversed))
+            return [$"No verdict was reversed with {Capped(tested, "or")}."];
+        bool hasUntestedWinner =
+            result is { Assumptions.Count: > 0, Challenges.Count: 0, Decision.Outcome: DecisionOutcome.Winner };
+        if (!hasUntestedWinner) return [];
+        string command =
+            result.IsStudy ? "'flowsim sensitivity' varies the study's inputs and" : "'flowsim robustness' varies";
+        return [$"{command} the {Count(result.Assumptions.Count, "model assumption")} behind this."];
+    }
 }

@@ -4,8 +4,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words how often nodes diverged with each of several sets, and with which sets none did.</summary>
-/// <param name="nameOf">An arm's set, as the text names it.</param>
+/// <summary>Words how often nodes diverged with each of several sets, and with which sets none did. An arm is one set under one condition, and each set is represented by its worst arm.</summary>
+/// <param name="nameOf">Gives the name of an arm's set in the text.</param>
 internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceArm, string> nameOf)
 {
     private const int MaxSets = 5, MinUnaffected = 2;
@@ -139,6 +139,7 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
         return $"No node diverged {(areBugs ? "without a bug" : "in the base case")}.";
     }
 
+    /// <summary>A sort key: the share of diverged runs, then the diverged nodes per run, the harmed runs, and whether the arm might have diverged.</summary>
     private static (double Runs, double Nodes, int Harms, bool IsUnknown, bool WasExposed) Severity(DivergenceArm arm)
     {
         double nodes = arm.Roles.Sum(role => role.Nodes.Events);

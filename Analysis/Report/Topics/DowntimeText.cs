@@ -31,9 +31,10 @@ internal sealed class DowntimeText(ScenarioResult result)
     {
         string? changed = result.Decision!.Ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set)
             .FirstOrDefault(set => !result.IsInFlowGo(set) && !FailsMore(result.Decision, set));
-        if (result.Verdicts.FirstOrDefault(
-            contrast => (contrast.Metric, contrast.Set, contrast.Reference, contrast.Condition)
-            == (Metric, BestSet, changed, result.Conditions[0]))?.Reversed is not { } change) return null;
+        Contrast? change = result.Verdicts.FirstOrDefault(contrast => contrast.Metric == Metric
+            && (contrast.Set, contrast.Reference, contrast.Condition) == (BestSet, changed, result.Conditions[0]))
+            ?.Reversed;
+        if (change is null) return null;
         if (change.MeanGain <= 0) return "No simulated change to flow-go has less downtime.";
         return Say($"The change to flow-go with the lowest estimate is {changed}, with {Value(changed!)}")
             + $"{SymptomText.Beside(result, changed!)}. That is {(change.IsGain ? "" : "not ")}significantly less than "
@@ -58,12 +59,12 @@ internal sealed class DowntimeText(ScenarioResult result)
         from failure in result.Decision!.FailsMore
             .Where(entry => result.Decision.PlaceOf(entry.Set).Place is not SetPlace.SealsIncorrectly)
             .GroupBy(entry => entry.Harm, entry => entry.Set)
-        let today = result.BestInFlowGo is not { } inFlowGo ? [] : failure.Where(set =>
-            result.IsInFlowGo(set) && !inFlowGo.FailsMore.Contains((set, failure.Key))).ToArray()
-        select $"{Joined(failure, "and")} cannot lead"
-            + (today.Length > 0 ? " over a change to flow-go" : "") + ": the upgrade "
-            + (failure.Key == Harm.CalledOff ? "was called off" : "sealed an incorrect result")
-            + " more often.";
+        // A set that does not fail more than the others in flow-go can still lead among those.
+        let mayLeadInFlowGo = result.BestInFlowGo is { } inFlowGo
+            && failure.Any(set => result.IsInFlowGo(set) && !inFlowGo.FailsMore.Contains((set, failure.Key)))
+        let scope = mayLeadInFlowGo ? " over a change to flow-go" : ""
+        let harm = failure.Key == Harm.CalledOff ? "was called off" : "sealed an incorrect result"
+        select $"{Joined(failure, "and")} cannot lead{scope}: the upgrade {harm} more often.";
 
     /// <summary>For each condition, the probability at which another arm becomes best, if any.</summary>
     public IEnumerable<RichText> BreakEvens()
@@ -73,14 +74,15 @@ internal sealed class DowntimeText(ScenarioResult result)
         {
             bool isAbove =
                 breakEven.Chance > terms.Chances.First(chance => chance.Condition == breakEven.Condition).Chance;
-            yield return Say($"Break-even{(breakEven.IsAmongFlowGo ? " on today's flow-go" : "")}: if the chance of "
-                + $"'{breakEven.Condition}' is {(isAbove ? "above" : "below")} "
-                + $"{Notation.Rate.Text(breakEven.Chance)}, ")
-                + (isAbove ? $"{breakEven.Above} overtakes {breakEven.Below}"
-                    : $"{breakEven.Below} overtakes {breakEven.Above}")
-                + (breakEven.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
+            (string side, string winner, string loser) =
+                isAbove ? ("above", breakEven.Above, breakEven.Below) : ("below", breakEven.Below, breakEven.Above);
+            string scope = breakEven.IsAmongFlowGo ? " on today's flow-go" : "";
+            string ending = breakEven.IsConfirmed ? "." : " in the means; the intervals do not confirm that.";
+            yield return $"Break-even{scope}: if the chance of '{breakEven.Condition}' is {side} "
+                + $"{Notation.Rate.Text(breakEven.Chance)}, {winner} overtakes {loser}{ending}";
         }
 
+        // The first chance is that of the base case.
         string[] stable = [.. terms.Chances.Skip(1).Select(chance => chance.Condition)
             .Except(terms.BreakEvens.Select(breakEven => breakEven.Condition)).Select(name => $"'{name}'")];
         if (stable.Length > 0)
@@ -95,14 +97,14 @@ internal sealed class DowntimeText(ScenarioResult result)
     {
         if (result.Downtime is { } terms)
         {
-            yield return "Assumed chances, by which the expected downtime is weighted: " + Joined(terms.Chances.Skip(1)
-                .Select(conditionChance =>
-                    Say($"{Notation.Written.Text(conditionChance.Chance)} for '{conditionChance.Condition}'")), "and")
-                    + ". Changing them needs no new "
-                + "runs.";
+            IEnumerable<RichText> chances = terms.Chances.Skip(1)
+                .Select(entry => Say($"{Notation.Written.Text(entry.Chance)} for '{entry.Condition}'"));
+            yield return $"Assumed chances, by which the expected downtime is weighted: {Joined(chances, "and")}. "
+                + $"Changing them needs no new runs.";
         }
         else if (result.Decision is null || ReportedMetrics.MainMetric(result) != Metric) yield break;
 
+        // The note below is on counted outages, so it does not apply if every arm's risk is estimated from chunks.
         if (result.HaltRisk?.Arms.All(arm => arm.DirectBecause is null) == true) yield break;
         Measurement[] runs =
             [.. result.Samples.Where(sample => sample.Scope.Condition is null).SelectMany(sample => sample.Runs)];

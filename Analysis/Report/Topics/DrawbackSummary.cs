@@ -64,7 +64,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         return lists is [] ? null : RichText.Join("\n", lists);
     }
 
-    /// <summary>A single phrase needs no list.</summary>
+    /// <summary>A heading with its items. A single item without a colon stays on the heading's line.</summary>
     private static RichText List(string heading, RichText[] items)
     {
         if (items is [var only] && !only.Text.Contains(':')) return $"{heading}: {only}";
@@ -81,12 +81,12 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         return hasNoChoice ? [] : inFlowGo.Concat(RankingLeaders.Named(result, decision));
     }
 
+    /// <summary>Whether it is a drawback of the last swept value that meets the limits.</summary>
     private bool IsAtThreshold(Drawback drawback) => result.Sweep is { } sweep
         && sweep.Thresholds.Contains(drawback.Contrast.Set)
         && drawback.Contrast.Reference == sweep.ReferenceFor(drawback.Contrast.Set, result);
 
-    /// <summary>A significant loss, a suspected one in a deciding metric, or a rare harm, which a median hides.
-    /// </summary>
+    /// <summary>Whether a drawback belongs in the Answer: a significant loss, a suspected one in a deciding metric, or a rare harm, which a median hides.</summary>
     private bool IsCost(Drawback drawback)
     {
         if (drawback.Kind is DrawbackKind.LargeChange || !DrawbackText.IsReported(drawback)) return false;
@@ -113,7 +113,8 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     private Drawback[] Losses(Drawback[] drawbacks) =>
     [
         .. drawbacks.Where(drawback => drawback.Kind is DrawbackKind.Worse or DrawbackKind.NotSignificant)
-            .OrderBy(drawback => (!IsDeciding(drawback), drawback.Kind, !drawback.IsOffSchedule, !drawback.IsSerious))
+            .OrderByDescending(IsDeciding).ThenBy(drawback => drawback.Kind)
+            .ThenByDescending(drawback => drawback.IsOffSchedule).ThenByDescending(drawback => drawback.IsSerious)
             .ThenBy(drawback => drawback.Contrast.Reference != result.Sets[0])
             .DistinctBy(drawback => PeriodMetrics.Plain(drawback.Contrast.Metric)),
     ];
@@ -163,6 +164,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     private string[] Titles(IEnumerable<Drawback> drawbacks) => [.. drawbacks.Select(drawback => drawback.Contrast)
         .DistinctBy(loss => loss.Metric).Select(loss => BlockTitle.Format(result, loss.Metric, loss.Condition))];
 
+    /// <summary>Names the reference, unless it is the baseline.</summary>
     private string Than(Contrast cost) =>
         cost.Reference == result.Estimates[0].Set ? "" : $" than with {names.Set(cost.Reference)}";
 }

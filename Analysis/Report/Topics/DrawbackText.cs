@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -9,7 +8,7 @@ internal static class DrawbackText
 {
     /// <summary>A sentence for each drawback. Sets with the same one share it.</summary>
     public static IEnumerable<RichText> Lines(ScenarioResult result, IReadOnlyList<Drawback> drawbacks) =>
-        from same in drawbacks.Where(IsReported).GroupBy(drawback => Line(result, drawback, ""))
+        from same in drawbacks.Where(IsReported).GroupBy(drawback => Line(result, drawback, sets: ""))
         let sets = same.Select(drawback => drawback.Contrast.Set).Distinct()
         select Line(result, same.First(), Strings.Capped(sets, "and"));
 
@@ -35,16 +34,21 @@ internal static class DrawbackText
         if (drawback.Kind is DrawbackKind.RareHarm)
         {
             double mean = contrast.MeanDifference!.Value;
-            return Say($"{start}rare runs make {names.DisplayName} "
-                + $"{new MetricFormatter(contrast.Metric, [], mean).Step(mean)} "
-                + $"{(mean > 0 ? "higher" : "lower")} on average "
-                + $"than with {contrast.Reference}{where}") + (contrast.IsMixed ? "." : " (not significant).");
+            RichText size = new MetricFormatter(contrast.Metric, [], mean).Step(mean);
+            string direction = mean > 0 ? "higher" : "lower";
+            string caveat = contrast.IsMixed ? "" : " (not significant)";
+            return $"{start}rare runs make {names.DisplayName} {size} {direction} on average "
+                + $"than with {contrast.Reference}{where}{caveat}.";
         }
 
-        return Say($"{start}{names.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} (")
-            + ContrastText.Gap(contrast)
-            + (drawback.Kind is not DrawbackKind.NotSignificant ? ")."
-                : NoVerdictText.Hint(contrast) is { } hint ? $"; {ContrastText.Word(contrast)}: {hint})."
-                : $"; {ContrastText.Word(contrast)}).");
+        string verdict = "";
+        if (drawback.Kind is DrawbackKind.NotSignificant)
+        {
+            verdict = $"; {ContrastText.Word(contrast)}";
+            if (NoVerdictText.Hint(contrast) is { } hint) verdict += $": {hint}";
+        }
+
+        return $"{start}{names.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} "
+            + $"({ContrastText.Gap(contrast)}{verdict}).";
     }
 }

@@ -3,7 +3,7 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words the divergence that is estimated from operator schedules, without simulation.</summary>
+/// <summary>Words the share of diverged execution nodes that is estimated from operator schedules, without simulation, and how far each of the study's inputs moves it.</summary>
 internal static class EstimateTopic
 {
     public static AnswerContent Describe(ScenarioResult result) =>
@@ -39,12 +39,11 @@ internal static class EstimateTopic
         if (estimate.Inputs.FirstOrDefault(effect => written - effect.Ends(written).Low.Share > noise) is not { } input)
             return $"{subject} would rise most with {widest.Called}: {raised}.";
         (InputLevel low, InputLevel high) = input.Ends(written);
-        return Say($"{subject} {(low.Share <= written / 2 ? "is mostly set by" : "is most sensitive to")} "
-            + $"{input.Called}: "
-            + $"{Text(low)}, {Text(high)}.")
-            + (ReferenceEquals(input, widest) ? "" : Say($" It would rise more with {widest.Called}: {raised}."))
-            + string.Concat(estimate.Inputs.Where(effect => effect.IsCapped && !ReferenceEquals(effect, input))
-                .Select(effect => $" The window limits the range of {effect.Called}."));
+        string relation = low.Share <= written / 2 ? "is mostly set by" : "is most sensitive to";
+        RichText text = $"{subject} {relation} {input.Called}: {Text(low)}, {Text(high)}.";
+        if (!ReferenceEquals(input, widest)) text += Say($" It would rise more with {widest.Called}: {raised}.");
+        return text + string.Concat(estimate.Inputs.Where(effect => effect.IsCapped && !ReferenceEquals(effect, input))
+            .Select(effect => $" The window limits the range of {effect.Called}."));
     }
 
     /// <summary>A table of the estimate's range per study input, the widest first.</summary>
@@ -55,9 +54,11 @@ internal static class EstimateTopic
         [
             .. from input in estimate.Inputs
                let ends = input.Ends(estimate.Share)
-               select EstimateText.Percent(ends.Low.Share).Equals(EstimateText.Percent(ends.High.Share))
-                   ? (RichText[])[input.Name, "no effect", ""]
-                   : [input.Name, Text(ends.Low), Text(ends.High) + (input.IsCapped ? " (the window's limit)" : "")],
+               let hasEffect = !EstimateText.Percent(ends.Low.Share).Equals(EstimateText.Percent(ends.High.Share))
+               let capNote = input.IsCapped ? " (the window's limit)" : ""
+               select hasEffect
+                   ? (RichText[])[input.Name, Text(ends.Low), Text(ends.High) + capNote]
+                   : [input.Name, "no effect", ""],
         ], []);
 
     /// <summary>One table with the ranges of several sets.</summary>

@@ -5,10 +5,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The one sentence on a scenario's <c>expect</c> entries. Bounds has each one's verdict and value.</summary>
+/// <summary>The Answer's sentence on a scenario's <c>expect</c> entries. The section Bounds lists each one's verdict and value.</summary>
 internal static class ExpectationText
 {
-    /// <summary>Beside a primary metric, expectations that are met only support its verdict.</summary>
+    /// <summary>The sentence is the verdict, unless all expectations are met and a metric has a verdict of its own.</summary>
     public static AnswerContent Describe(ScenarioResult result) => result.JudgesMetrics && !Misses(result).Any()
         ? new() { Evidence = [Sentence(result)] }
         : new() { Verdict = [Sentence(result)] };
@@ -18,6 +18,8 @@ internal static class ExpectationText
     {
         if (Misses(result).ToArray() is [_, ..] misses) return Missed(result, misses);
         if (result.Expectations is []) return null;
+
+        // None was missed, so every expectation with runs is met.
         int met = result.Expectations.Count(expectation => expectation.Runs > 0),
             skipped = result.Expectations.Count - met;
         if (met == 0) return "No expectation applies to the runs that were asked for.";
@@ -40,8 +42,9 @@ internal static class ExpectationText
         string where = new Places(result, new DisplayNames(result, isMarked: false))
             .Locate([.. bounds[0].Select(problem => new FindingScope(problem.Set, problem.Condition))]);
         int unknown = bounds.Skip(1).Count(same => same.Key.IsUnknown), missed = bounds.Length - 1 - unknown;
-        string more = (missed > 0 ? Invariant($", and {missed} more did not hold") : "")
-            + (unknown > 0 ? Invariant($", and {unknown} more could not be judged") : "");
+        string more = "";
+        if (missed > 0) more += Invariant($", and {missed} more did not hold");
+        if (unknown > 0) more += Invariant($", and {unknown} more could not be judged");
         return bounds[0].Key.IsUnknown
             ? $"Not confirmed: the expectation {bounds[0].Key.Bound} could not be judged{where}{more}."
             : $"Not as expected: {bounds[0].Key.Bound} was missed{where}{more}.";

@@ -23,16 +23,18 @@ internal static class ExposureText
         bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, Diverged.Value: > 0 });
         bool reportsPeriod = result.Runs > 1 && (isRequested || hasDiverged);
         bool isInResults = ReportedMetrics.ShowsExposure(result);
+        string[] periodCaveats = [.. Periods(rates, arms)];
         ExposureTable table = new(result);
         return new AnswerContent
         {
+            // What the scenario asks about goes into Assumptions, and otherwise into the details and notes.
             Assumptions =
             [
-                .. Periods(rates, arms).Where(_ => reportsPeriod).Select(text => ("period", (RichText?)text)),
+                .. periodCaveats.Where(_ => reportsPeriod).Select(text => ("period", (RichText?)text)),
                 .. risks.Where(_ => isRequested && isInResults).Select(risk => ("exposure", risk)),
             ],
             Details = isRequested && isInResults ? [] : risks,
-            Notes = reportsPeriod ? [] : [.. Periods(rates, arms)],
+            Notes = reportsPeriod ? [] : [.. periodCaveats],
             Tables = result.Runs > 1 ? [table.Whole(), .. table.ByTimeBehind()] : [],
         };
     }
@@ -85,7 +87,7 @@ internal static class ExposureText
                 : "");
     }
 
-    /// <summary>Why figures grow with the window, and how long that is.</summary>
+    /// <summary>Says why a longer window would show more diverged nodes or exposed starts.</summary>
     private static IEnumerable<string> Periods(DivergenceResult rates, ArmExposure[] arms)
     {
         string observed = $"the {PeriodText.Length(rates)} observed";

@@ -26,12 +26,16 @@ internal static class HaltRiskText
             Key = only is null ? null : WithWrittenShare(table, arms),
         };
 
-        RichText Text(ShareBreakEven breakEven) => $"Break-even{(breakEven.IsAmongFlowGo ? " on today's flow-go" : "")}"
-            + (ShareBreakEven.ConditionOf(result, arms) is ArmHaltRisk.ByChance ? $", {ArmHaltRisk.ByChance}"
-                : MetricFormatter.Under(result.Conditions[0], result))
-            + Say($": above {Notation.Risk.Text(breakEven.Share)} of chunks, {breakEven.Above} ")
-            + $"overtakes {breakEven.Below}"
-            + (breakEven.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
+        RichText Text(ShareBreakEven breakEven)
+        {
+            string scope = breakEven.IsAmongFlowGo ? " on today's flow-go" : "";
+            string condition = ShareBreakEven.ConditionOf(result, arms) is ArmHaltRisk.ByChance
+                ? $", {ArmHaltRisk.ByChance}"
+                : MetricFormatter.Under(result.Conditions[0], result);
+            string ending = breakEven.IsConfirmed ? "." : " in the means; the intervals do not confirm that.";
+            return $"Break-even{scope}{condition}: above {Notation.Risk.Text(breakEven.Share)} of chunks, "
+                + $"{breakEven.Above} overtakes {breakEven.Below}{ending}";
+        }
     }
 
     /// <summary>The qualifier of a conclusion that rests on the estimates; null for other conclusions.</summary>
@@ -41,18 +45,20 @@ internal static class HaltRiskText
             : null;
 
     /// <summary>The arm whose estimate is the conclusion of a study without a comparison; otherwise null.</summary>
+    /// <remarks>An arm with a <c>DirectBecause</c> has no estimate, as its halts are counted directly.</remarks>
     public static ArmHaltRisk? Only(ScenarioResult result) =>
         result is { Arms.Count: 1, HasOnlySets: true, Downtime: null }
             && result.HaltRisk?.Arms[0] is { DirectBecause: null } arm ? arm : null;
 
-    public static string Assumptions(ArmHaltRisk[] arms) =>
-        "The estimates count critical chunks, which would halt sealing if they changed. They assume that chunks change "
-        + "independently" + (arms.Select(arm => arm.OutageSeconds).OfType<double>()
-            .Select(seconds => FormattedValue.Duration(seconds).Words).Distinct().ToArray()
-            is [_, ..] outages
-            ? $", and that a halt lasts {Joined(outages, "or")}"
-            : "")
-        + ". Their intervals assume a cap: all chunks that a run had unsealed during the restarts, plus 30 s.";
+    public static string Assumptions(ArmHaltRisk[] arms)
+    {
+        RichText[] outages = [.. arms.Select(arm => arm.OutageSeconds).OfType<double>()
+            .Select(seconds => FormattedValue.Duration(seconds).Words).Distinct()];
+        string haltLength = outages is [] ? "" : $", and that a halt lasts {Joined(outages, "or")}";
+        return "The estimates count critical chunks, which would halt sealing if they changed. They assume that chunks "
+            + $"change independently{haltLength}. Their intervals assume a cap: all chunks that a run had unsealed "
+            + "during the restarts, plus 30 s.";
+    }
 
     private static RichText Answer(ShareRisk at)
     {
@@ -63,10 +69,10 @@ internal static class HaltRiskText
             + $"({risk.Interval(UnitAt.Both)}){downtime}.";
     }
 
-    /// <summary>Says what the sign test shows beyond the verdict on the means.</summary>
+    /// <summary>Names the arm with the fewest critical chunks, preferring those in flow-go, if a sign test shows it safer than an arm that it does not already beat.</summary>
     private static IEnumerable<string> Safest(ScenarioResult result, ArmHaltRisk[] arms) =>
         from arm in arms.Where(arm => arm.Condition == result.Conditions[0])
-            .OrderBy(arm => (!result.IsInFlowGo(arm.Set), arm.CriticalChunks)).Take(1)
+            .OrderByDescending(arm => result.IsInFlowGo(arm.Set)).ThenBy(arm => arm.CriticalChunks).Take(1)
         where arm.SaferThan.Any(other => result.Decision?.Beats(arm.Set, other) != true)
         select $"In most runs{MetricFormatter.Under(arm.Condition, result)}, {arm.Set} has fewer critical chunks than "
             + $"{Joined(arm.SaferThan, "and")} (sign test).";
@@ -94,16 +100,21 @@ internal static class HaltRiskText
         string downtime = arms.Any(arm => arm.OutageSeconds is not null) ? " (and downtime, min)" : "";
         return new SummaryTable($"Estimated halt risk{downtime} by share of changed chunks",
             ["", "critical (cap)", .. Shares.Select(share => Notation.Risk.Text(share).Text)],
-            [.. arms.Select(arm => (RichText[])
+            [.. arms.Select(RowOf)], [Assumptions(arms)]);
+
+        RichText[] RowOf(ArmHaltRisk arm)
+        {
+            RichText label = arm.Set + (result.IsInFlowGo(arm.Set) ? "" : ArmLabels.NotInFlowGo);
+            if (result.Conditions.Count > 1)
+                label = MetricFormatter.Heading(arm.Condition) + PlainTable.GroupMark + label;
+            return
             [
-                (result.Conditions.Count > 1 ? MetricFormatter.Heading(arm.Condition) + PlainTable.GroupMark : "")
-                    + arm.Set
-                    + (result.IsInFlowGo(arm.Set) ? "" : ArmLabels.NotInFlowGo),
-                Invariant($"{arm.CriticalChunks:0.##} ({arm.MostCriticalChunks})"),
-                .. arm.ByShare.Where(at => Shares.Contains(at.Share)).Select(at => Notation.Risk.Text(at.Risk.Value)
-                    + (at.DowntimeSeconds is { } down
-                        ? Say($" ({FormattedValue.Of(down, Notation.Downtime).Number})") : "")),
-            ])],
-            [Assumptions(arms)]);
+                label, Invariant($"{arm.CriticalChunks:0.##} ({arm.MostCriticalChunks})"),
+                .. arm.ByShare.Where(at => Shares.Contains(at.Share)).Select(RiskCell),
+            ];
+        }
+
+        static RichText RiskCell(ShareRisk at) => Notation.Risk.Text(at.Risk.Value)
+            + (at.DowntimeSeconds is { } down ? Say($" ({FormattedValue.Of(down, Notation.Downtime).Number})") : "");
     }
 }

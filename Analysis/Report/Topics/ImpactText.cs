@@ -6,7 +6,7 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A release's performance impact, as sentences.</summary>
+/// <summary>Words how a release changes the latencies, by comparing the periods before, during and after its rollout.</summary>
 internal static class ImpactText
 {
     private const string CsvHint = "rollout-impact.csv has the mean latencies before and after the rollout.";
@@ -21,6 +21,8 @@ internal static class ImpactText
         bool isJudged = scenario.Subject is not AnswerSubject.Impact && ShortRuns.Matter(scenario);
         DivergenceArm[] measured = isJudged ? [] : [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
         string[] latencies = measured is [] ? [] : LatencySubject.OfImpact(scenario);
+
+        // The last of the latencies chooses the sets, and the sentences give them all.
         SetPeriod[] reported = latencies is [] ? [] : Select(scenario, measured, latencies[^1]);
         RichText[] summary = reported is [] && measured is not [] ? [CsvHint]
             : [.. reported.Select(entry => Sentence(entry, latencies)).OfType<RichText>()];
@@ -98,11 +100,12 @@ internal static class ImpactText
                 + $"{DivergenceText.Seconds(periods.AfterUntil)} s.";
         }
 
-        string? Runs(Func<RolloutImpact, int> count) => arms.Where(arm => count(arm.Impact!) > 0)
-            .Select(arm => Strings.Count(count(arm.Impact!), "run") + Under(arm, isNamed))
-            .ToArray() is [_, ..] counts
-            ? Strings.Joined(counts, "and")
-            : null;
+        string? Runs(Func<RolloutImpact, int> count)
+        {
+            string[] counts = [.. arms.Where(arm => count(arm.Impact!) > 0)
+                .Select(arm => Strings.Count(count(arm.Impact!), "run") + Under(arm, isNamed))];
+            return counts is [] ? null : Strings.Joined(counts, "and");
+        }
     }
 
     private static string Under(DivergenceArm arm, bool isNamed) => isNamed ? $" under {arm.Name}" : "";

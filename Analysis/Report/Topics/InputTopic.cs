@@ -32,8 +32,7 @@ internal static class InputTopic
             Details = isVerdict ? [] : influences,
             Reasons = isVerdict ? [] : comparisons,
             Tables = [.. ranked.Select(EstimateTopic.Table)],
-            Key = !isVerdict ? null : ranked.Length > 1 ? EstimateTopic.TableOfAll(ranked)
-                : ranked.Select(EstimateTopic.Table).FirstOrDefault(),
+            Key = isVerdict ? KeyTableOf(ranked) : null,
             Assumptions = [("estimates", ranked.Length > 0 ? OneAtATime : null),
                 .. inputs.Skipped.Select(skippedVariant =>
                     ("variants", (RichText?)$"Skipped {skippedVariant.Variant}: {skippedVariant.Reason}."))],
@@ -51,10 +50,20 @@ internal static class InputTopic
         && !result.Problems.Any(problem => problem.IsHalt)
         && varied.Answers.All(answer => SensitivityText.Reversal(answer) is null);
 
-    private static string Reversal(IGrouping<string, EstimatedReversal> set) =>
-        $"By the estimates, {set.Key} is {SensitivityText.Relation(set.First().Assumed)} {set.First().Reference} "
-        + "in divergence as assumed, but " + string.Join("; ", set.GroupBy(reversal => reversal.Verdict).Select(same =>
-            $"{Ordering.NameOf(same.Key)} with {Joined(same.Select(reversal => reversal.Variant), "or")}")) + ".";
+    private static SummaryTable? KeyTableOf(ScheduleEstimate[] estimates) => estimates switch
+    {
+        [] => null,
+        [var only] => EstimateTopic.Table(only),
+        _ => EstimateTopic.TableOfAll(estimates),
+    };
+
+    private static string Reversal(IGrouping<string, EstimatedReversal> set)
+    {
+        IEnumerable<string> verdicts = set.GroupBy(reversal => reversal.Verdict, reversal => reversal.Variant)
+            .Select(variants => $"{Ordering.NameOf(variants.Key)} with {Joined(variants, "or")}");
+        return $"By the estimates, {set.Key} is {SensitivityText.Relation(set.First().Assumed)} "
+            + $"{set.First().Reference} in divergence as assumed, but {string.Join("; ", verdicts)}.";
+    }
 
     private static IEnumerable<string> Notes(VariedInputs inputs, bool hasEstimates)
     {

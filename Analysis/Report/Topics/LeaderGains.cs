@@ -4,7 +4,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Lists the leading sets' gains for the Answer, with a line for each primary metric. Without a significant
-/// gain, it lists the range of the sets' values instead.</summary>
+/// gain, it lists the range of the sets' values instead. A gain is a comparison in which a set is better, and a lead holds the best set's comparisons in one metric under one condition.</summary>
 internal sealed class LeaderGains(ScenarioResult result, Decision decision)
 {
     private const int MaxLines = 4;
@@ -47,29 +47,33 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         return areReversed && gain.IsGain && !gain.IsEndless ? values + " (but better when paired by seed)" : values;
     }
 
-    /// <summary>The first leader's gain in each metric. It is over the baseline if there is one anywhere.</summary>
+    /// <summary>One gain per metric: that of the foremost leader, preferably beyond the margin and over the baseline.</summary>
     private IEnumerable<Contrast> InEachMetric() => leads.SelectMany(GainsIn).Where(IsUnreported).Where(IsOverRealRival)
         .GroupBy(gain => PeriodMetrics.Plain(gain.Metric))
-        .Select(same => same.MinBy(gain =>
-            (Array.IndexOf(leaders, gain.Set), !gain.Prevails, !IsOverBaseline(gain)))!);
+        .Select(same => same.OrderBy(gain => Array.IndexOf(leaders, gain.Set))
+            .ThenByDescending(gain => gain.Prevails).ThenByDescending(IsOverBaseline).First());
 
     /// <summary>Where each side of a trade-off beats another. Every side gets a line before any gets a second.
     /// </summary>
     private IEnumerable<Contrast> OfEachSide()
     {
-        IEnumerable<Contrast> advantages =
+        // A set needs a gain over another leader, but its gain over the baseline is quoted if it has one.
+        var candidates =
             from lead in leads
-            from ofSet in GainsIn(lead).Where(IsUnreported).GroupBy(gain => gain.Set)
-            let overRival = ofSet.FirstOrDefault(gain => leaders.Contains(gain.Reference))
+            from gainsOfSet in GainsIn(lead).Where(IsUnreported).GroupBy(gain => gain.Set)
+            let overRival = gainsOfSet.FirstOrDefault(gain => leaders.Contains(gain.Reference))
             where overRival is not null
-            orderby ofSet.Key != lead.Set
-            select (Gain: ofSet.FirstOrDefault(IsOverBaseline, overRival), lead) into found
-            group found by found.Gain.Set into side
-            from found in side.Where((entry, i) => i == 0 || entry.lead.Set == side.Key)
-            select found.Gain;
+            let leadsMetric = gainsOfSet.Key == lead.Set
+            orderby leadsMetric descending
+            select (Contrast: gainsOfSet.FirstOrDefault(IsOverBaseline, overRival), LeadsMetric: leadsMetric);
+
+        // Beyond its first gain, a side keeps only the metrics in which it is the best.
+        IEnumerable<Contrast> advantages = candidates.GroupBy(entry => entry.Contrast.Set)
+            .SelectMany(side => side.Where((entry, i) => i == 0 || entry.LeadsMetric)).Select(entry => entry.Contrast);
         return advantages.DistinctBy(gain => (gain.Set, PeriodMetrics.Plain(gain.Metric)))
             .GroupBy(gain => gain.Set).SelectMany(side => side.Index())
-            .OrderBy(line => (line.Index, Array.IndexOf(leaders, line.Item.Set))).Select(line => line.Item);
+            .OrderBy(line => line.Index).ThenBy(line => Array.IndexOf(leaders, line.Item.Set))
+            .Select(line => line.Item);
     }
 
     /// <summary>The leaders' significant gains in the metric and condition of a lead.</summary>
@@ -80,14 +84,16 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         HashSet<string> rivals = [.. decision.Ranking.Select(placedSet => placedSet.Set)];
         return lead.All.Concat(tested).SelectMany(contrast => (Contrast[])[contrast, contrast.Reversed])
             .Where(contrast => leaders.Contains(contrast.Set) && rivals.Contains(contrast.Reference))
-            .Where(contrast => !decision.FalseGains.Any(
-                slower => (slower.Set, slower.Metric) == (contrast.Set, contrast.Metric))
-                || decision.Outcome is DecisionOutcome.TradeOff)
-            .Where(contrast => (contrast.Prevails && !(contrast.IsMixed && contrast.MedianGain < 0))
-                || IsCandidateAhead(contrast));
+            .Where(contrast => !IsDueToSlowerNetwork(contrast) || decision.Outcome is DecisionOutcome.TradeOff)
+            .Where(contrast => IsBetterInTypicalRuns(contrast) || IsCandidateAhead(contrast));
+
+        bool IsDueToSlowerNetwork(Contrast gain) =>
+            decision.FalseGains.Any(slower => (slower.Set, slower.Metric) == (gain.Set, gain.Metric));
+
+        static bool IsBetterInTypicalRuns(Contrast gain) => gain.Prevails && !(gain.IsMixed && gain.MedianGain < 0);
     }
 
-    /// <summary>The set that opens the Answer has the values of each significant gain, whatever its size.</summary>
+    /// <summary>Whether the set that opens the Answer is significantly ahead of the baseline, by however little.</summary>
     private bool IsCandidateAhead(Contrast gain) => gain.IsAhead && RankingLeaders.StartsFromBaseline(result, decision)
         && (gain.Set, gain.Reference) == (decision.Standing.Candidate, decision.Standing.Baseline);
 
@@ -139,6 +145,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
                       where !RankingLeaders.StartsFromBaseline(result, decision) || ComparedSets.Contains(set)
                       let cell = cells.Format(lead.Metric, set, lead.Condition)
                       where cell is not null
+                      // Waits that never end rank last, by their share.
                       orderby cell.Value?.Never?.Share,
                           cell.Value?.Value ?? result.Find(lead.Metric, set, lead.Condition)?.Compared?.Value
                       select (Set: set, cell.Words)).ToArray();

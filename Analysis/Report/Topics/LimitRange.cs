@@ -20,19 +20,21 @@ internal sealed class LimitRange(ScenarioResult result)
             .Where(line => line.Points is not []),
     ];
 
+    /// <summary>Whether the result is a sweep with limits.</summary>
     public bool Applies => Lines is not [];
 
     /// <summary>The limit that bounds the sweep: the one that most levels break, or else may break.</summary>
     public BoundResult Binding => limits.SelectMany(set => set).GroupBy(bound => bound.Entry)
-        .MaxBy(same => (same.Max(bound => bound.Verdict), same.Count(bound => bound.Verdict is not BoundVerdict.Met)))!
-        .First();
+        .OrderByDescending(checks => checks.Max(bound => bound.Verdict))
+        .ThenByDescending(checks => checks.Count(bound => bound.Verdict is not BoundVerdict.Met))
+        .First().First();
 
     private bool HasSeveralLimits => limits.SelectMany(set => set).DistinctBy(bound => bound.Entry).Skip(1).Any();
 
     /// <summary>Whether the text gives a set's verdict.</summary>
     public bool Mentions(string set) => Lines.Any(line => line.Points.Any(point => point.Set == set));
 
-    /// <summary>Lines with the same verdicts share their sentences.</summary>
+    /// <summary>The sentences for all lines of the sweep. Lines with the same verdicts share theirs.</summary>
     public string Text()
     {
         string subject = HasSeveralLimits ? "The limits" : $"The limit on {LabelOf(Binding)}"
@@ -53,13 +55,15 @@ internal sealed class LimitRange(ScenarioResult result)
                 .Select((clause, i) => $"{(i == 0 ? $"{subject} {verb}" : pronoun)} {clause}."));
     }
 
+    /// <summary>Predicates for one line, such as <c>met from 1 up to 3, but not at 4</c>.</summary>
     /// <param name="key">What the first clause calls the factor; null if a heading has named it.</param>
     private IEnumerable<string> Clauses(IReadOnlyList<Point> points, string? key)
     {
         Point[] met = With(BoundVerdict.Met), missed = With(BoundVerdict.Missed), open = With(BoundVerdict.Unknown);
         // Read the range towards the level that breaks a limit.
-        if (met is [var low, ..] && missed is [.., var last] && points.TakeWhile(point => point != low).Contains(last))
-            points = [.. points.Reverse()];
+        bool isMissedBelow = met is [var low, ..] && missed is [.., var last]
+            && points.TakeWhile(point => point != low).Contains(last);
+        if (isMissedBelow) points = [.. points.Reverse()];
         if (met is not [])
         {
             bool isRarelyBroken = met.Any(point => LimitText.RarelyBroken(result, point.Set).Any());
@@ -81,8 +85,10 @@ internal sealed class LimitRange(ScenarioResult result)
 
         string Where(Point[] entries)
         {
-            string all = entries.Length < Math.Max(2, points.Count)
-                ? "" : $"at {(met is [] ? "any" : "every")} level, ";
+            string all = met is [] ? "at any level, " : "at every level, ";
+            if (entries.Length < Math.Max(2, points.Count)) all = "";
+
+            // Only the first clause names the factor.
             string factor = key is null ? "" : $"for {key} ";
             key = null;
             return all + factor

@@ -4,7 +4,7 @@ using static FlowSim.Analysis.Report.LimitationsTables;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>States which limitations an upgrade mechanism has, and which repair removes them.</summary>
+/// <summary>States which of the four known limitations an upgrade mechanism has, and which repair (another mechanism) removes them. An ordering is one way in which a node's restart, restore or join falls relative to the upgrade.</summary>
 internal static class LimitationsText
 {
     public static AnswerContent Describe(ScenarioResult scenario, LimitationsResult result)
@@ -43,19 +43,21 @@ internal static class LimitationsText
                 + Invariant($"have a run so far, and a node diverges in {count} of them.");
         string[] unmet = [.. current.Limitations.Where(criterion => criterion.IsMet is false)
             .Select(criterion => Invariant($"{criterion.Number}"))];
-        string status = unmet.Length > 0 ? $"still has limitation{(unmet.Length == 1 ? "" : "s")} {Listed(unmet)}"
-            : current.Limitations.All(criterion => criterion.IsMet is true) ? "removes all four limitations"
-            : "shows no limitation in the runs so far";
-        string start = Invariant($"{current.Name} {status}: {count} of {current.Orderings.Count} orderings diverge");
-        string[] repair = result.Repair is { } smallest && Removed(smallest) is [_, ..] removed
-            ? [$"the smallest repair, {Qualified(smallest)}, removes "
-                + (removed.Length == unmet.Length ? "them" : $"limitation {Listed(removed)}")]
-            : [];
-        string[] all =
-            [.. CompleteRepairs(result).Where(mechanism => !ReferenceEquals(mechanism, result.Repair))
-                .Select(Qualified)];
-        if (all is not []) all = [$"{Listed(all)} remove{(all is [_] ? "s" : "")} all"];
-        return $"{string.Join("; ", [start, .. repair, .. all])}.";
+        string status = "shows no limitation in the runs so far";
+        if (unmet.Length > 0) status = $"still has limitation{(unmet.Length == 1 ? "" : "s")} {Listed(unmet)}";
+        else if (current.Limitations.All(criterion => criterion.IsMet is true)) status = "removes all four limitations";
+        List<string> clauses =
+            [Invariant($"{current.Name} {status}: {count} of {current.Orderings.Count} orderings diverge")];
+        if (result.Repair is { } smallest && Removed(smallest) is [_, ..] removed)
+        {
+            string which = removed.Length == unmet.Length ? "them" : $"limitation {Listed(removed)}";
+            clauses.Add($"the smallest repair, {Qualified(smallest)}, removes {which}");
+        }
+
+        string[] complete = [.. CompleteRepairs(result)
+            .Where(mechanism => !ReferenceEquals(mechanism, result.Repair)).Select(Qualified)];
+        if (complete is not []) clauses.Add($"{Listed(complete)} remove{(complete is [_] ? "s" : "")} all");
+        return $"{string.Join("; ", clauses)}.";
 
         static string Qualified(MechanismResult mechanism) =>
             mechanism.Name + (mechanism.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");

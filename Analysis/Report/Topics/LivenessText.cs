@@ -4,7 +4,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What a study with late operators, or in some phase of the epoch, adds to its outcomes.</summary>
+/// <summary>Reports how many nodes had late operators, in an upgrade study that measures whether finalization stalls.</summary>
 internal static class LivenessText
 {
     public static bool IsMeasured(ScenarioResult result) => LivenessRow.List(result).Any();

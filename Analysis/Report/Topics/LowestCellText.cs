@@ -51,9 +51,12 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
     private RichText? Difference()
     {
         if (lowest.Own == cell || lowest.Change is not { Difference: not null } change) return null;
-        string verdict = change.IsSignificant ? $"is significant{ContrastText.InTypicalRuns(change)}"
-            : change.IsEqual ? "is within the equivalence margin"
-            : $"has no verdict with {Count(result.Seeds, "seed")}";
+        string verdict = change switch
+        {
+            { IsSignificant: true } => $"is significant{ContrastText.InTypicalRuns(change)}",
+            { IsEqual: true } => "is within the equivalence margin",
+            _ => $"has no verdict with {Count(result.Seeds, "seed")}",
+        };
         return $"The difference of {SweepLabels.InFull(result, cell.Set)} from the scenario's own values {verdict} "
             + Say($"({ContrastText.Gap(change)}).");
     }

@@ -20,15 +20,23 @@ internal static class MapText
         SummaryTable table = Table(map);
         AnswerContent tables = new() { Tables = [table], Key = table };
         if (result.Unchanged.NoSetCanDiffer) return tables;
+        List<RichText> verdict = [Answer(map)];
+        IGrouping<string, MapCellResult>[] lines = Lines(map);
+        if (!lines.SelectMany(line => line).All(IsHeld))
+        {
+            foreach (IGrouping<string, MapCellResult> line in lines.Skip(1).Take(MaxDetails))
+                verdict.Add($"With {NameOf(map, line)}, that holds {DescribeBoundary(map, line)}.");
+            if (lines.Length > 1 + MaxDetails) verdict.Add("Results has the other cases.");
+        }
+
         return tables with
         {
             Recommended = [.. map.Cells.Where(cell => cell.Met.Events > 0).Select(cell => cell.Set)],
-            Verdict = Lines(map).SelectMany(line => line).All(IsHeld) ? [Answer(map)] : [Answer(map), .. Lines(map)
-                .Skip(1).Take(MaxDetails + 1).Select((line, i) => i == MaxDetails ? "Results has the other cases."
-                    :  $"With {NameOf(map, line)}, that holds {DescribeBoundary(map, line)}.")],
+            Verdict = verdict,
         };
     }
 
+    /// <summary>The opening sentence: that the outcome holds everywhere, or else where it does in the first series.</summary>
     public static RichText Answer(MapResult map)
     {
         IGrouping<string, MapCellResult>[] lines = Lines(map);
@@ -38,9 +46,7 @@ internal static class MapText
         return $"With {NameOf(map, lines[0])}, {Outcome(map)} {DescribeBoundary(map, lines[0])}.";
     }
 
-    /// <summary>
-    /// The cells that have counted runs, grouped into series. Each series fixes one factor and varies the other.
-    /// </summary>
+    /// <summary>The cells that have counted runs, grouped into series. Each series fixes one factor and varies the other. It fixes x if that axis lists parameter sets, and otherwise y.</summary>
     public static IGrouping<string, MapCellResult>[] Lines(MapResult map) => [.. map.Cells
         .Where(cell => cell.Met.Total > 0).GroupBy(cell => map.IsXSets ? cell.X : cell.Y)];
 
@@ -89,13 +95,17 @@ internal static class MapText
     private static RichText Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
         : Say($"{Runs(cell)} ({FormattedValue.Of(share, Notation.WholePercent).Ends(UnitAt.Last, "-")})");
 
-    private static string[] UncountedNotes(MapResult map) =>
-    [
-        .. map.Cells.Sum(cell => cell.NotMeasured) is > 0 and var unmeasured
-            ? [Invariant($"Runs without the metric count as not met: {unmeasured}.")]
-            : (string[])[],
-        .. map.Cells.Sum(cell => cell.LeftOut) is > 0 and var leftOut
-            ? [Invariant($"Runs that forked, ended early or cannot have the metric are not counted: {leftOut}.")]
-            : (string[])[],
-    ];
+    private static List<string> UncountedNotes(MapResult map)
+    {
+        List<string> notes = [];
+        int unmeasured = map.Cells.Sum(cell => cell.NotMeasured), leftOut = map.Cells.Sum(cell => cell.LeftOut);
+        if (unmeasured > 0) notes.Add(Invariant($"Runs without the metric count as not met: {unmeasured}."));
+        if (leftOut > 0)
+        {
+            notes.Add(
+                Invariant($"Runs that forked, ended early or cannot have the metric are not counted: {leftOut}."));
+        }
+
+        return notes;
+    }
 }

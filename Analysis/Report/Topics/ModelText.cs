@@ -14,13 +14,17 @@ internal static class ModelText
         ILookup<bool, JoinerShare> joiners = (result.Joiners ?? []).ToLookup(JoinerText.IsFarOff);
         bool needsRelease = result is { Sets: [var only], RareCause: null, RuleRollouts: null }
             && !result.IsInFlowGo(only);
+
+        // Only a run without execution and sealing stores FinalizedBlocks.
         bool isOfConsensus = result.Samples.Count > 0
             && result.Samples.All(sample => sample.Runs.All(run => run.FinalizedBlocks is not null));
         bool isIdle = result.Samples.Count > 0 && result.Samples.All(sample => sample.Runs.All(run =>
             run is { FinalizedBlocks: null, Health.UnsealedShare: null }
             && Symptoms.CanShow(run, SymptomKind.UnsealedTransactions) && !LossText.HasLoss(run)));
 
-        // The other kinds of study name the period above their Results.
+        bool dependsOnCapacity = result.Samples.SelectMany(sample => sample.Runs).Any(DependsOnCapacity);
+
+        // Only sensitivity and robustness need this row. The other kinds of study name the period above their Results.
         FaultPeriod[] periods = result is { Sensitivity: null, Robustness: null } ? []
             : [.. result.RankingMetrics.SelectMany(metric => PeriodText.Select(result, metric))];
         bool skipsDkg = !isOfConsensus && result.Samples.Take(1).SelectMany(scope => scope.Runs.Take(1)).Any(SkipsDkg);
@@ -48,7 +52,7 @@ internal static class ModelText
                 ("load", isIdle ? "No transaction was measured, so the outcomes cover only blocks." : null),
                 ("period", periods is [] ? null : $"Latencies hold only for runs of {PeriodText.Length(periods)}."),
                 ("time", CompressionText.Assumption(result)),
-                ("capacity", !result.Samples.SelectMany(sample => sample.Runs).Any(DependsOnCapacity) ? null
+                ("capacity", !dependsOnCapacity ? null
                     : "Capacities follow from assumed processing times; put measured ones under 'processing'."),
                 .. JoinerText.Lines(joiners[true]).Select(text => ("nodes", (RichText?)text)),
             ],

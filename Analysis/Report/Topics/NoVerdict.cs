@@ -7,7 +7,7 @@ using static FlowSim.Analysis.Report.OpenReason;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Why the runs give no verdict. Of several reasons, the first in this order is told.</summary>
+/// <summary>Why the runs give no verdict. Of several reasons, the first in this order is told. The groups are tested as ranges, and <see cref="NoVerdictText"/> has each reason's words.</summary>
 internal enum OpenReason : byte
 {
     // The study cannot rank its sets.
@@ -54,16 +54,16 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
         Contrast[] all = [.. comparisons ?? decision.Gains.Concat(decision.Open)];
         Contrast[] undecided =
             Array.FindAll(all, contrast => contrast is { IsGain: false, IsCost: false, IsEqual: false });
-        if (all is []) return new(NoMetric, null);
-        if (Array.Find(undecided, contrast => contrast.Verdict is VerdictKind.Incomplete
-            || contrast.HidesOwnValue) is { } censored)
-            return WhyCensored(result, censored);
+        if (all is []) return new(NoMetric, Change: null);
+        Contrast? censored =
+            Array.Find(undecided, contrast => contrast.Verdict is VerdictKind.Incomplete || contrast.HidesOwnValue);
+        if (censored is not null) return WhyCensored(result, censored);
         if (!all.Any(contrast => contrast.IsGain) && undecided.All(contrast => contrast.CannotDiffer))
             return new(CannotDiffer, all[0]);
         if (Array.Find(undecided, IsAheadByStalls) is { } stalling) return new(StallsLonger, WithLeaderFirst(stalling));
-        if ((Array.Find(all, contrast => contrast.IsGain)
-            ?? Array.Find(undecided, contrast => contrast.IsAhead)) is { } gain)
-            return WhyNotBest(result, decision, gain, undecided);
+        Contrast? gain =
+            Array.Find(all, contrast => contrast.IsGain) ?? Array.Find(undecided, contrast => contrast.IsAhead);
+        if (gain is not null) return WhyNotBest(result, decision, gain, undecided);
         if (LikelyGain(result, undecided) is { } likely) return new(OnlyLikely, likely);
         if (decision.FalseGains is [var slower, ..]) return new(SlowerNetwork, slower);
         return new(undecided.All(contrast => contrast.IsSmall) ? WithinMargin : Noise, undecided[0]);
@@ -136,6 +136,7 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
             || result.Find(WindowMetrics.Halted.Name, set, change.Condition)?.Estimate?.Value > 0;
     }
 
+    /// <summary>Why a set does not win although it has a significant gain.</summary>
     private static NoVerdict WhyNotBest(ScenarioResult result, Decision decision, Contrast gain, Contrast[] undecided)
     {
         if (Array.Find(undecided, contrast => contrast.IsSuspect) is { } loss) return new(SuspectedLoss, loss);
@@ -146,6 +147,7 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
             ? SmallSoFar : MayBeNegligible, gain);
     }
 
+    /// <summary>Whether one set of an undecided comparison looks better, but the difference counts as no gain.</summary>
     private static bool IsAheadByStalls(Contrast contrast) =>
         contrast.MedianGain != 0 && (contrast.IsSignificant || contrast is { IsLikely: true, HidesHarm: true });
 

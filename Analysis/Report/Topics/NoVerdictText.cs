@@ -13,14 +13,13 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
 
     private const string LengthenAdvice = "lengthen 'duration'", OtherMetric = "name another metric under 'decides'";
 
-    /// <summary>The sets that are not separated.</summary>
+    /// <summary>Names the sets that the runs cannot separate. It is called only if needed, as naming a set marks it as mentioned.</summary>
     public Func<string> Rivals { get; init; } = () => "the sets";
 
     /// <summary>Whether it begins a sentence. A set's name keeps its case there.</summary>
     public bool IsFirst { get; init; }
 
-    /// <summary>The words that follow "but", with any advice.</summary>
-    /// <remarks>Assumptions has the advice on seeds.</remarks>
+    /// <summary>The reason as a clause to follow "but", with any advice. Advice on seeds is left to the section Assumptions.</summary>
     public string Objection => Row() switch
     {
         (var clause, { } advice) when !why.NeedsSeeds => $"{clause}; {advice}",
@@ -40,6 +39,8 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     {
         var why = NoVerdict.Find(result, decision);
         bool isOpen = decision.Outcome is DecisionOutcome.Inconclusive;
+
+        // Telling is the comparison that the forecast of seeds cites.
         if (why.IsObstacle || decision.Forecast.Telling is not { } reported)
         {
             if (!isOpen) return null;
@@ -56,14 +57,14 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
         return OnSeeds(result, reported);
     }
 
-    /// <summary>The same for one comparison; null if it has a verdict.</summary>
+    /// <summary>What more seeds can do for one comparison; null if it has a verdict.</summary>
     public static string? OnSeeds(ScenarioResult result, Contrast? reported)
     {
         if (reported is null or { IsSignificant: true } or { IsEqual: true }) return null;
         if (reported is { CannotDiffer: true } or { Verdict: VerdictKind.Incomplete })
             return "More seeds cannot rank the sets.";
-        string gap = reported is { Margin: > 0, Size: <= 1 }
-            ? "so far differ by less than" : "are not shown to differ by";
+        bool isWithinMargin = reported is { Margin: > 0, Size: <= 1 };
+        string gap = isWithinMargin ? "so far differ by less than" : "are not shown to differ by";
         string sets = new DisplayNames(result, isMarked: false).Sets([reported.Set, reported.Reference]);
         return $"{sets} {gap} the {MarginOf(reported)} margin in {result.Labelled(reported.Metric).DisplayName}"
             + $"{MetricFormatter.Under(reported, result)}; {Forecast(reported)}.";
@@ -73,6 +74,8 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     public string Statement()
     {
         if (why.IsCensored) return $"{CapitalizeIfFirst("the runs")} cannot separate {Rivals()}, because {Objection}";
+
+        // These reasons are whole statements. The others object to a set that is ahead.
         if (why.Change is not { } pair || why.Reason is CannotDiffer or SlowerNetwork or WithinMargin or Noise)
             return why.Reason is NoMetric or MistimedRejoins ? CapitalizeIfFirst(Objection) : Objection;
         string relation = why.Reason switch

@@ -7,10 +7,7 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>
-/// Reports the risks of a study stratified by unsafe orderings (event sequences that make a node diverge). The report's
-/// conclusion gives the total before any stratum.
-/// </summary>
+/// <summary>Reports the risks of a study that is stratified by unsafe orderings (event sequences that make a node diverge). A stratum is the operator schedules that are predicted to lose a similar number of execution nodes, and the total risk is the weighted sum over the strata. The conclusion gives the total before any stratum.</summary>
 internal sealed class OrderingRiskText(RareCauseResult result)
 {
     private readonly OrderingScreening screening = result.Screening!;
@@ -23,15 +20,14 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     public AnswerContent Describe()
     {
         DivergenceResult first = result.Samples[0].Result;
-        int[] seeds = [.. result.Samples.Select(sample => sample.Runs.DistinctBy(run => run.Seed).Count())];
+        int seeds = result.Samples.Sum(sample => sample.Runs.DistinctBy(run => run.Seed).Count());
+        string noun = first.ComparesStrategies ? "strategies" : "arms";
+        string strategies = Strategies.Length == 1 ? "" : Invariant($"{Strategies.Length} {noun}, ");
+        string strata = screening.Strata.Count > 1 ? Invariant($" in {screening.Strata.Count} strata") : "";
         return new AnswerContent
         {
             Verdict = [Answer()],
-            Size = $"{NetworkText.Size(first)}, "
-                + (Strategies.Length == 1 ? ""
-                    : Invariant($"{Strategies.Length} {(first.ComparesStrategies ? "strategies" : "arms")}, "))
-                + Count(seeds.Sum(), "seed")
-                + (screening.Strata.Count > 1 ? Invariant($" in {screening.Strata.Count} strata") : "")
+            Size = $"{NetworkText.Size(first)}, {strategies}{Count(seeds, "seed")}{strata}"
                 + CompressionText.Size(first),
             Evidence = Strategies.Select(IncorrectSeals),
             Assumptions =
@@ -51,6 +47,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     public StratumRisk? Rest(string strategy, RiskOutcome outcome) =>
         result.Find(strategy, Stratum.WithoutOutcome, outcome);
 
+    /// <summary>All entries for a strategy and an outcome.</summary>
     public StratumRisk[] Parts(string strategy, RiskOutcome outcome) =>
         [.. result.Risks.Where(risk => (risk.Strategy, risk.Outcome) == (strategy, outcome))];
 
@@ -67,11 +64,12 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     /// The number of nodes predicted to diverge or get stuck in the strata that had the outcome, such as
     /// <c>5 or more execution nodes</c>. Null if that number can be 0, or was predicted for another strategy.
     /// </summary>
-    public string? Losing(StratumRisk total) =>
-        Parts(total.Strategy, total.Outcome).Last(part => part.Events > 0).LostNodes is { Min: > 0 } lost
-        && total.Strategy == screening.Strategy
-            ? Invariant($"{lost.Min}{(lost.Min < lost.Of ? " or more" : "")} execution nodes")
-            : null;
+    public string? Losing(StratumRisk total)
+    {
+        StratumRisk lastWithEvents = Parts(total.Strategy, total.Outcome).Last(part => part.Events > 0);
+        if (lastWithEvents.LostNodes is not { Min: > 0 } lost || total.Strategy != screening.Strategy) return null;
+        return Invariant($"{lost.Min}{(lost.Min < lost.Of ? " or more" : "")} execution nodes");
+    }
 
     public static RichText Below(StratumRisk risk) => $"below {FigureOf(risk).UpperEnd}";
 
@@ -104,7 +102,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         return worst.Events == 0 ? Say($"{text}; no run halted.") : Say($"{text} (95% CI {Ends(worst)}).");
     }
 
-    /// <summary>Null if no run had one.</summary>
+    /// <summary>The sentence on the risk of an incorrect seal; null if no run had one.</summary>
     private RichText? IncorrectSeals(string strategy)
     {
         if (Total(strategy, RiskOutcome.IncorrectSeal) is not { Events: > 0 } total) return null;
@@ -115,8 +113,9 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     /// <summary>How much of each total was observed, and how much the other strata may hide.</summary>
     private IEnumerable<RichText> DescribeStrata(string strategy)
     {
-        foreach ((RiskOutcome outcome, string name) in (ValueTuple<RiskOutcome, string>[])
-            [(RiskOutcome.Halt, "a halt"), (RiskOutcome.IncorrectSeal, "an incorrect seal")])
+        (RiskOutcome, string)[] outcomes =
+            [(RiskOutcome.Halt, "a halt"), (RiskOutcome.IncorrectSeal, "an incorrect seal")];
+        foreach ((RiskOutcome outcome, string name) in outcomes)
         {
             // Without any event, the total is already stated as an upper bound.
             if (Total(strategy, outcome) is not { Events: > 0 } total) continue;
@@ -126,8 +125,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
             RichText share = IsOnlyBounded(total) ? Say($"{part} to the") : "all the observed";
             yield return Say($"Under {strategy}, {observed} contribute {share} risk of {name}. ")
                 + Say($"Strata without {name} ({Notation.Weight.Text(rest.Weight)} of upgrades, "
-                    + $"{Count(rest.Runs, "run")}) may add up ")
-                + Say($"to {FigureOf(rest).UpperEnd}")
+                    + $"{Count(rest.Runs, "run")}) may add up to {FigureOf(rest).UpperEnd}")
                 + (IsOnlyBounded(total) ? Say($", so {part} is not the total risk.") : ".");
         }
     }
@@ -135,20 +133,17 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     private SummaryTable Table(string strategy)
     {
         RiskOutcome[] outcomes = [RiskOutcome.Halt, RiskOutcome.IncorrectSeal];
+        bool hasStrata = screening.Strata.Count > 1;
+        IEnumerable<RichText[]> strataRows =
+            from stratum in hasStrata ? screening.Strata : []
+            let risks = outcomes.Select(outcome =>
+                Array.Find(Parts(strategy, outcome), part => part.LostNodes == stratum.LostNodes))
+            select (RichText[])
+                [stratum.LostNodes.ToString(), Notation.Weight.Text(stratum.Weight), .. risks.Select(Cell)];
+        IEnumerable<StratumRisk> totals = outcomes.Select(outcome => Total(strategy, outcome));
+        RichText[] totalRow = ["total", "100%", .. totals.Select(total => hasStrata ? TotalCell(total) : Cell(total))];
         return new SummaryTable($"{strategy}: runs with the outcome, and contribution to the risk per upgrade (95% CI)",
-            ["predicted lost", "upgrades", "halted", "incorrect seal"],
-            [
-                .. screening.Strata.Where(_ => screening.Strata.Count > 1).Select(stratum => (RichText[])
-                [
-                    stratum.LostNodes.ToString(), Notation.Weight.Text(stratum.Weight),
-                    .. outcomes.Select(outcome => Cell(
-                        Array.Find(Parts(strategy, outcome), part => part.LostNodes == stratum.LostNodes))),
-                ]),
-                [
-                    "total", "100%", .. outcomes.Select(outcome => Total(strategy, outcome))
-                        .Select(total => screening.Strata.Count > 1 ? TotalCell(total) : Cell(total)),
-                ],
-            ], []);
+            ["predicted lost", "upgrades", "halted", "incorrect seal"], [.. strataRows, totalRow], []);
 
         static RichText Cell(StratumRisk? risk) =>
             risk is null ? "no run" : Say($"{risk.Events}/{risk.Runs}: {WithInterval(risk)}");

@@ -32,6 +32,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
         if (comparison.QuickReturns is [_, ..] returns)
         {
             double longest = returns.Max(fate => fate.Size!.Value);
+            // With a range from 0, the text says "within".
             yield return $"Returning nodes caught up{FateText.CatchUp([0, longest])}.";
         }
 
@@ -48,10 +49,14 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
             yield return NetworkText.SlowerIsNoGain;
     }
 
-    /// <summary>Whether a latency is clearly lower with a set that may be the slower one.</summary>
-    private bool IsLowerOnSlower(Fact high, Fact low) => low.Topic == high.Topic && low.Grade > high.Grade
-        && (result.Curve is null || CurveLine.All(result).Any(line => line.Points.Select(point => point.Set)
-            .SkipWhile(set => set != high.Scope.Set).Contains(low.Scope.Set)));
+    /// <summary>Whether a latency is clearly lower with a set that may be the slower network. In a sweep of the environment, that is a set at a harder level of the same line.</summary>
+    private bool IsLowerOnSlower(Fact high, Fact low)
+    {
+        bool isClearlyLower = low.Topic == high.Topic && low.Grade > high.Grade;
+        if (!isClearlyLower) return false;
+        return result.Curve is null || CurveLine.All(result).Any(line =>
+            line.Points.Select(point => point.Set).SkipWhile(set => set != high.Scope.Set).Contains(low.Scope.Set));
+    }
 
     private IEnumerable<RichText?> DescribeProblems()
     {
@@ -86,13 +91,13 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
         return comparison.Common.Select(alike => Capitalized(lines.DescribeFacts(alike)) + ".");
     }
 
-    /// <summary>A count of halts does not say that they ended.</summary>
+    /// <summary>Whether the verdict's counts already tell a fact. They omit what happened after the counted period, and that halts ended.</summary>
     private bool IsCounted(Fact fact) => fact.Finding is { IsLate: false } finding && counted.Contains(finding.Code)
         && !finding.Occurrences.Any(found => HaltFindings.Ending(found) is not null);
 
     private bool IsProblem(Fact fact) => fact.Finding switch
     {
-        // Once a stall is a symptom in any set, those of the others that come near it belong beside it.
+        // A fact without a finding is a stall. Once one is a symptom in any set, those of over half a minute are told too.
         null => fact.Size!.Value > RunStall.Minute / 2
             && outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Stall),
         { Code: LossFindings.Code } => result.RareCause is null && result.Sets.Any(BearsOnVerdict),

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The conclusion if a condition or assumption does not reach every set.</summary>
+/// <summary>Words the conclusion if a set overrides a value that a condition or assumption sets. That set is then not tested under it, so no set can win.</summary>
 internal static class OverrideTopic
 {
     private static string Answer(ScenarioResult result)

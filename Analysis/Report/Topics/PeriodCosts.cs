@@ -4,14 +4,13 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The losses in the periods that do not rank: during a change that the rival lacks, and in the recovery.
-/// </summary>
+/// <summary>Finds drawbacks in the periods of a run that do not rank the sets: a higher latency while a set makes a change that its rival does not make, and a worse recovery from a disturbance.</summary>
 internal static class PeriodCosts
 {
     /// <summary>A shorter recovery has too few waits to compare their quantiles.</summary>
     private const int ShortestRecovery = 10;
 
-    /// <summary>Those of every set, the largest first.</summary>
+    /// <summary>The drawbacks of all sets, the largest first.</summary>
     public static IEnumerable<Drawback> FindAll(ScenarioResult result)
     {
         if (result.Subject is AnswerSubject.Impact || !ShortRuns.Matter(result)) return [];

@@ -88,11 +88,12 @@ internal static class PeriodTopic
         static RichText Length(SamplePeriods sample) => Notation.Seconds.Text(sample.DisturbedTime!.Value.Seconds);
     }
 
-    private static string NameOf(IEnumerable<Disturbance> all) =>
-        all.Where(disturbance => disturbance.IsTemporary).Select(disturbance => disturbance.Kind)
-            .Distinct().ToArray() is [var only]
-            ? Strings.NameOf(only).Replace('-', ' ')
-            : "disturbances";
+    /// <summary>The kind of the temporary disturbances, or just "disturbances" unless there is exactly one kind.</summary>
+    private static string NameOf(IEnumerable<Disturbance> all)
+    {
+        var kinds = all.Where(entry => entry.IsTemporary).Select(entry => entry.Kind).Distinct().ToArray();
+        return kinds is [var only] ? Strings.NameOf(only).Replace('-', ' ') : "disturbances";
+    }
 
     /// <summary>Says when the runs of one condition are disturbed, and how long the period after that is.</summary>
     private static RichText Times(ScenarioResult result, SamplePeriods[] sets)
@@ -112,7 +113,8 @@ internal static class PeriodTopic
             .Select(sample => sample.Scope.Set!).Distinct()];
         if (sets is []) return null;
         bool areAll = sets.SelectMany(result.SamplesOf).All(sample => sample.Runs.All(ScheduleDrift.IsUnjudged));
-        return $"{(areAll ? "The" : "Some")} runs{(result.Sets.Count > 1 ? $" of {OverrideText.Named(sets)}" : "")} "
+        string ofSets = result.Sets.Count > 1 ? $" of {OverrideText.Named(sets)}" : "";
+        return $"{(areAll ? "The" : "Some")} runs{ofSets} "
             + "end too soon after the last change of parameters to judge the schedule. Give them a longer 'duration'.";
     }
 }

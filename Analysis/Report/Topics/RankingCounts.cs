@@ -20,9 +20,10 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
     /// <summary>Null unless Results has the metric as a count.</summary>
     public CountedRate? TallyOf(string metric) => result.Divergence is null ? null : CountedRate.Of(metric);
 
-    /// <summary>The count of the only set; null if the sentence on a problem has to give them.</summary>
+    /// <summary>Says how often something happened with the only set. Null for a problem, such as halts, under too many conditions: its finding then gives the counts.</summary>
     public RichText? Describe(CountedRate rate)
     {
+        // Rates of divergence have no code, and those of problems have their finding's.
         if (rate.Code is null) return TextOf(rate with { Event = WindowPrefix(rate) + rate.Event }).Sentences();
         if (!IsZero(rate)) return TextOf(rate).IsComplete ? TextOf(rate).Sentences() : null;
         return $"{MetricFormatter.Capitalized(rate.Event)} in no run"

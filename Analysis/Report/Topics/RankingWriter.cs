@@ -25,6 +25,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     /// <summary>Whether the decision is only among the sets that flow-go has.</summary>
     public bool IsInFlowGo { get; init; }
 
+    /// <summary>The verdict (any counts, then the decision) and its evidence (gains, drawbacks and exclusions).</summary>
     /// <param name="drawbacks">What speaks against the leaders; null for nothing.</param>
     public AnswerContent Write(RichText? drawbacks = null)
     {
@@ -42,7 +43,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
         {
             Verdict = lines,
             Evidence = [.. CollectEvidence(gains), drawbacks, .. ListExcluded(result, decision, Names)],
-            Counted = [.. gains.Counted, .. RankingLeaders.CountsRuns(result) ? ["divergence"] : (string[])[]],
+            Counted = RankingLeaders.CountsRuns(result) ? [.. gains.Counted, "divergence"] : gains.Counted,
         };
     }
 
@@ -92,7 +93,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
         bool isSettled = decision.Outcome is DecisionOutcome.Winner || IsTieOfUnaffected();
         return isSettled && leaders.ToHashSet().SetEquals(counts.Unaffected) && leaders.All(result.MayBeBest);
 
-        // The counts also say all if the baseline is among several spared sets, and only sets that diverged are beaten.
+        // The counts also say all if the sets without divergence tie, and each of them beats some other set.
         bool IsTieOfUnaffected() =>
             decision is { Outcome: DecisionOutcome.Inconclusive or DecisionOutcome.Equivalent, Gains: [] }
             && NoVerdict.Obstacle(result, decision) is null && leaders.All(BeatsEligibleSet);

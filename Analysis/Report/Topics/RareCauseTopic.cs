@@ -27,14 +27,14 @@ internal static class RareCauseTopic
         if (result.Screening is not null) return new OrderingRiskText(result).Describe();
         DivergenceResult first = result.Samples[0].Result;
         string[] strategies = [.. result.Risks.Select(risk => risk.Strategy).Distinct()];
+        string strategyCount = strategies.Length > 1 ? Invariant($"{strategies.Length} strategies, ") : "";
+        IEnumerable<string> seedCounts = result.Samples.Select(sample =>
+            $"{Count(sample.Runs.DistinctBy(run => run.Seed).Count(), "seed")} {Where(result, sample.Stratum)}");
         return new AnswerContent
         {
             Verdict = [Answer(result, strategies)],
-            Size = $"{NetworkText.Size(first)}, "
-                + (strategies.Length > 1 ? Invariant($"{strategies.Length} strategies, ") : "")
-                + Joined(result.Samples.Select(sample =>
-                    $"{Count(sample.Runs.DistinctBy(run => run.Seed).Count(), "seed")} "
-                    + Where(result, sample.Stratum)), "and") + CompressionText.Size(first),
+            Size = $"{NetworkText.Size(first)}, {strategyCount}{Joined(seedCounts, "and")}"
+                + CompressionText.Size(first),
             Assumptions = Precision(result).Select(text => ("seeds", (RichText?)text)),
             Details = [.. WithoutCause(result, strategies)],
             Evidence = [.. OtherCauses(result)],
@@ -62,8 +62,8 @@ internal static class RareCauseTopic
         string what = $"Risk per upgrade that {Happens(result.Event, result.Role)} and a node diverges: ";
         RichText each = RichText.Join("; ",
             risks.Select(risk => Say($"{Qualified(result, risk.Strategy)} {SizeOf(result, risk)}")));
-        string others = anyway.Length == 0 ? ""
-            : $"; {Joined(anyway, "and")} diverge{(anyway.Length == 1 ? "s" : "")} anyway";
+        string verb = anyway.Length == 1 ? "diverges" : "diverge";
+        string others = anyway.Length == 0 ? "" : $"; {Joined(anyway, "and")} {verb} anyway";
         return $"{what}{each}{others}.";
     }
 
@@ -72,14 +72,15 @@ internal static class RareCauseTopic
         .SelectMany(sample => sample.Result.Arms).Where(arm => arm.Name == strategy)
         .Select(ArmLabels.Qualified).FirstOrDefault(strategy);
 
-    public static RichText SizeOf(RareCauseResult result, StratumRisk risk) =>
-        (risk.Events, result.IsTruncated || risk.UnfinishedRuns > 0) switch
-        {
-            ( > 0, var isBound) => (isBound ? "at least " : "") + Likelihood(risk.Risk.Value),
-            (_, true) => "unknown",
-            _ when risk.Risk.High is >= 0.01 and <= 0.995 => OrderingRiskText.Below(risk),
-            _ => Say($"below {Likelihood(risk.Risk.High!.Value)}"),
-        };
+    /// <summary>A risk in words. Without any event it is an upper confidence limit, or unknown if events may have been missed.</summary>
+    public static RichText SizeOf(RareCauseResult result, StratumRisk risk)
+    {
+        bool mayMissEvents = result.IsTruncated || risk.UnfinishedRuns > 0;
+        if (risk.Events > 0) return (mayMissEvents ? "at least " : "") + Likelihood(risk.Risk.Value);
+        if (mayMissEvents) return "unknown";
+        if (risk.Risk.High is >= 0.01 and <= 0.995) return OrderingRiskText.Below(risk);
+        return $"below {Likelihood(risk.Risk.High!.Value)}";
+    }
 
     /// <summary>The denominator in which a stratum's risks are given, as in "per 1,000 upgrades".</summary>
     public static double Per(RareCauseResult result, Stratum stratum)
@@ -161,14 +162,9 @@ internal static class RareCauseTopic
     {
         bool isWith = stratum == Stratum.WithCause;
         double per = Per(result, stratum);
-        (RiskOutcome Outcome, string Label)[] rows =
-        [
-            (RiskOutcome.Divergence, "any divergence"),
-            .. isWith ? [(RiskOutcome.AttributedDivergence, $"from the {Strings.NameOf(result.Event)}")]
-                : ((RiskOutcome, string)[])[],
-            (RiskOutcome.IncorrectSeal, "incorrect seal"),
-            (RiskOutcome.Halt, "halted"),
-        ];
+        List<(RiskOutcome Outcome, string Label)> rows = [(RiskOutcome.Divergence, "any divergence")];
+        if (isWith) rows.Add((RiskOutcome.AttributedDivergence, $"from the {Strings.NameOf(result.Event)}"));
+        rows.AddRange([(RiskOutcome.IncorrectSeal, "incorrect seal"), (RiskOutcome.Halt, "halted")]);
         return new SummaryTable(
             Invariant($"Runs {Where(result, stratum)}, and risk per {per:N0} upgrades (95% CI)"),
             ["", .. strategies.Select(strategy => Qualified(result, strategy))],
@@ -190,7 +186,8 @@ internal static class RareCauseTopic
             + $"times the probability of having, or not having, that {name}.";
         yield return $"\"Any divergence\" includes nodes that would have diverged anyway; \"from the {name}\" counts "
             + $"only divergences that belong to a {name} in that role.";
-        if (result.SeedsWithoutCase() is var lacking and > 0)
+        int lacking = result.SeedsWithoutCase();
+        if (lacking > 0)
         {
             yield return $"In {Count(lacking, "seed")} the {name} is not a counted case, for example because the node "
                 + "was already offline. These seeds stay in the sample, which keeps the risk unbiased.";

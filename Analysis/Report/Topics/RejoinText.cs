@@ -4,15 +4,15 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Explains why a rolling upgrade is not ranked by its rate per rejoin under <c>every: upgrade</c>.</summary>
+/// <summary>Explains why a rolling upgrade is not ranked by its rate per rejoin under <c>every: upgrade</c>. That key times the outages by the planned activation. A rolling upgrade has none, so its rejoins are mistimed.</summary>
 internal static class RejoinText
 {
-    /// <summary>Whether a metric does not rank a set under any condition.</summary>
+    /// <summary>Whether a metric counts such rejoins, and the set's are mistimed under every condition.</summary>
     public static bool IsUnranked(ScenarioResult result, string set, string metric) => TimedRejoins.CountIn(metric)
         && result.Conditions.All(
             condition => PrintedRates.ArmOf(result, set, condition)?.Returns is { IsMistimed: true });
 
-    /// <summary>Whether that leaves fewer than two of some sets to be compared in the primary metrics.</summary>
+    /// <summary>Whether fewer than two of some sets are ranked by any primary metric.</summary>
     public static bool LeavesNoPair(ScenarioResult result, IEnumerable<string> sets) =>
         sets.Count(set => !result.PrimaryMetrics.All(metric => IsUnranked(result, set, metric))) < 2;
 

@@ -10,6 +10,7 @@ namespace FlowSim.Analysis.Report;
 /// is one condition combined with one model variant.</summary>
 internal static class RobustnessTopic
 {
+    /// <param name="marked">The same result, with "(not in flow-go)" in the sets' names where that applies.</param>
     public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
     {
         RobustnessResult robustness = result.Robustness!;
@@ -34,9 +35,10 @@ internal static class RobustnessTopic
         RichText? assumed = result.Decision is not { } decision ? null
             : "With the assumed model: "
                 + Join("\n", new RankingWriter(result, decision).Write().List().Select(claim => claim.Content));
+        bool isNothingCompared = result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0;
         return content + new AnswerContent
         {
-            Verdict = [result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0 ? null
+            Verdict = [isNothingCompared ? null
                 : UnchangedText.Untested(result) ?? Answer(marked, robustness.Unbeaten.All(result.MayBeBest))],
             Recommended = robustness.Robust,
             Assumptions = [DecisionText.DefaultMetric(result)],
@@ -76,7 +78,8 @@ internal static class RobustnessTopic
 
         IReadOnlyList<string> sets = robustness.Unbeaten;
         string names = Capped(sets, "and");
-        if (robustness.Cases.Count(variant => variant.IsUntested) is > 0 and var untested)
+        int untested = robustness.Cases.Count(variant => variant.IsUntested);
+        if (untested > 0)
         {
             return Invariant($"No verdict: not every set is tested in {Count(untested, "case")}. ")
                 + $"No set beats {sets[0]} in the rest.";
@@ -84,13 +87,13 @@ internal static class RobustnessTopic
 
         if (decision.Outcome is DecisionOutcome.Winner)
         {
-            string best = (mayBeBest ? "best" : "first")
-                + (decision.Gains is [var gain, ..] ? ContrastText.InTypicalRuns(gain) : "");
+            string best = mayBeBest ? "best" : "first";
+            if (decision.Gains is [var gain, ..]) best += ContrastText.InTypicalRuns(gain);
             if (sets.Count > 1 && decision.NotRuledOut.Count > 0)
                 return $"Robust: no set beats {sets[0]} in any of {cases}. Others are not yet ruled out.";
-            string rest = sets.Count > 1 ? $"tie for {best}, and no set beats them"
-                : decision.NotRuledOut.Count > 0 ? "is among the leading sets, and no set beats it"
-                : $"is {best}, and no set beats it";
+            string rest = $"is {best}, and no set beats it";
+            if (sets.Count > 1) rest = $"tie for {best}, and no set beats them";
+            else if (decision.NotRuledOut.Count > 0) rest = "is among the leading sets, and no set beats it";
             return $"Robust: {names} {rest} in any of {cases}.";
         }
 
@@ -101,23 +104,25 @@ internal static class RobustnessTopic
     /// <summary>
     /// A table per primary metric: each set in the base case, and under its worst condition and variant.
     /// </summary>
-    public static IEnumerable<SummaryTable> Tables(RobustnessResult robustness) =>
-        from metric in robustness.WorstCases.GroupBy(worst => worst.Metric)
-        let format = new MetricFormatter(metric.Key, metric.Select(worst => worst.Estimate?.Value))
-        select new SummaryTable($"{MetricFormatter.Capitalized(format.Label)}: "
-                + (format.IsWindowMetric ? "means" : "medians unless marked"),
-            ["", "cases lost", "as assumed", "worst case", "where"],
+    public static IEnumerable<SummaryTable> Tables(RobustnessResult robustness)
+    {
+        RobustnessCase baseCase = robustness.Cases[0];
+        foreach (var metric in robustness.WorstCases.GroupBy(worst => worst.Metric))
+        {
+            MetricFormatter format = new(metric.Key, metric.Select(worst => worst.Estimate?.Value));
+            string statistic = format.IsWindowMetric ? "means" : "medians unless marked";
+            IEnumerable<RichText[]> rows = metric.Select(worst => (RichText[])
             [
-                .. metric.Select(worst => (RichText[])
-                [
-                    worst.Set, Invariant($"{robustness.LostBy(worst.Set)}/{robustness.DistinctCases}"),
-                    format.Cell(robustness.Cases[0].Estimates.FirstOrDefault(estimate =>
-                        (estimate.Metric, estimate.Set) == (worst.Metric, worst.Set))?.Estimate),
-                    worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
-                        : format.Cell(worst.Estimate),
-                    MetricFormatter.Heading(worst.Case),
-                ]),
-            ], []);
+                worst.Set, Invariant($"{robustness.LostBy(worst.Set)}/{robustness.DistinctCases}"),
+                format.Cell(EstimateIn(baseCase, worst.Metric, worst.Set)),
+                worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
+                    : format.Cell(worst.Estimate),
+                MetricFormatter.Heading(worst.Case),
+            ]);
+            yield return new SummaryTable($"{MetricFormatter.Capitalized(format.Label)}: {statistic}",
+                ["", "cases lost", "as assumed", "worst case", "where"], [.. rows], []);
+        }
+    }
 
     /// <summary>A table with a row per condition and model variant, and a column per metric and set.</summary>
     public static SummaryTable Cases(RobustnessResult robustness)
@@ -130,25 +135,28 @@ internal static class RobustnessTopic
                 .. robustness.Counted.Select(entry => (RichText[])
                 [
                     MetricFormatter.Heading(entry.Condition), entry.Variant ?? "as assumed",
-                    .. from column in columns
-                       let estimate = entry.Estimates.FirstOrDefault(metricEstimate =>
-                           (metricEstimate.Metric, metricEstimate.Set) == (column.Metric, column.Set))?.Estimate
-                       select new MetricFormatter(column.Metric,
-                           [column.Estimate?.Value, estimate?.Value]).Cell(estimate),
+                    .. columns.Select(column => Cell(column, EstimateIn(entry, column.Metric, column.Set))),
                     string.Join("; ", entry.Losses.Select(loss => $"{loss.Set} {Loss(loss)}")),
                 ]),
             ], []);
+
+        static RichText Cell(MetricEstimate column, IntervalEstimate? estimate) =>
+            new MetricFormatter(column.Metric, [column.Estimate?.Value, estimate?.Value]).Cell(estimate);
     }
+
+    private static IntervalEstimate? EstimateIn(RobustnessCase entry, string metric, string set) =>
+        entry.Estimates.FirstOrDefault(estimate => (estimate.Metric, estimate.Set) == (metric, set))?.Estimate;
 
     /// <summary>The sentence on the worst condition and variant, for a scenario with one set.</summary>
     private static RichText DescribeWorstCase(RobustnessResult robustness)
     {
         if (robustness.WorstCases is not [var worst, ..]) return "No primary metric has a worst case.";
         MetricFormatter format = new(worst.Metric, [worst.Estimate?.Value]);
-        RichText start = Invariant($"In the worst of {Count(robustness.DistinctCases, "case")}, ")
-            + (worst.HaltedRuns > 0 ? Invariant($"the chain halts in {worst.HaltedRuns} of {Count(worst.Runs, "run")}")
-                : Say(
-                    $"{format.DisplayName} is {(worst.Estimate is { } value ? format.Text(value) : "not measured")}"));
-        return $"{start}, " + $"{Where(robustness.Cases.First(variant => variant.Name == worst.Case))}.";
+        RichText outcome;
+        if (worst.HaltedRuns > 0) outcome = $"the chain halts in {worst.HaltedRuns} of {Count(worst.Runs, "run")}";
+        else if (worst.Estimate is { } estimate) outcome = $"{format.DisplayName} is {format.Text(estimate)}";
+        else outcome = $"{format.DisplayName} is not measured";
+        string where = Where(robustness.Cases.First(variant => variant.Name == worst.Case));
+        return $"In the worst of {Count(robustness.DistinctCases, "case")}, {outcome}, {where}.";
     }
 }

@@ -6,7 +6,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The execution nodes that stayed diverged although their image was rolled back.</summary>
+/// <summary>Warns that execution nodes stayed diverged although their image was rolled back.</summary>
 internal static class RollbackText
 {
     /// <summary>The Answer names the arm with the most such runs, and the details count those of each.</summary>
@@ -31,14 +31,20 @@ internal static class RollbackText
 
     private static string Under(DivergenceArm arm, bool isNamed) => isNamed ? $" under {arm.Name}" : "";
 
-    /// <param name="Runs">Those in which a node started the old image after it diverged, and was not repaired.</param>
+    /// <summary>An arm with its runs in which a node started the old image after it diverged, and was not repaired.</summary>
     private sealed record Tally(DivergenceArm Arm, int Runs)
     {
-        public static Tally Of(DivergenceArm arm) => new(
-            arm, arm.Cases.Where(windowed => windowed.Case.Role is Role.Execution)
-            .GroupBy(windowed => (windowed.Run, windowed.Case.Node), windowed => windowed.Case)
-            .Where(node => WentBack([.. node.SkipWhile(nodeCase => nodeCase.Divergence is not { RepairedAt: null })]))
-            .DistinctBy(node => node.Key.Run).Count());
+        public static Tally Of(DivergenceArm arm)
+        {
+            var runs =
+                from windowed in arm.Cases
+                where windowed.Case.Role is Role.Execution
+                group windowed.Case by (windowed.Run, windowed.Case.Node) into casesOfNode
+                let sinceDivergence = casesOfNode.SkipWhile(entry => entry.Divergence is not { RepairedAt: null })
+                where WentBack([.. sinceDivergence])
+                select casesOfNode.Key.Run;
+            return new(arm, runs.Distinct().Count());
+        }
 
         /// <param name="cases">A node's cases, from the one in which it diverged.</param>
         private static bool WentBack(DivergenceCase[] cases) => cases.Any(nodeCase =>

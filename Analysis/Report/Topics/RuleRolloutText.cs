@@ -20,7 +20,8 @@ internal static class RuleRolloutText
         RuleRollout[] rolling = [.. all.Where(rollout => rollout.IsNodeByNode)];
         AnswerContent content =
             new() { Assumptions = [("messages", rolling.Any(rollout => rollout.AddsMessage) ? UnknownMessage : null)] };
-        if (!result.Subject.IsUpgrade() || rolling.Length > 1 || all.Count > rolling.Length + 1)
+        bool hasSeveralOfOneKind = rolling.Length > 1 || all.Count > rolling.Length + 1;
+        if (!result.Subject.IsUpgrade() || hasSeveralOfOneKind)
             return content with { Reasons = [.. all.Select(DescribeRollout)], Values = Disputes(all) };
         RuleRollout first = rolling.FirstOrDefault(all[0]);
         content = content with
@@ -33,6 +34,7 @@ internal static class RuleRolloutText
         SummaryTable table = Table(all);
         return content with { Tables = [table], Key = table };
 
+        // Unless the verdict names a halt already, the set's worst symptom goes before its full stop.
         string DescribeRollout(RuleRollout rollout) => rollout.RunsWithHalt > 0
             ? $"{rollout.Set}: {Verdict(result, rollout)}"
             : $"{rollout.Set}: {Verdict(result, rollout)[..^1]}{SymptomText.Beside(result, rollout.Set)}.";
@@ -43,6 +45,7 @@ internal static class RuleRolloutText
         result is { Conditions.Count: 1, Limits.Count: 0, Subject: AnswerSubject.Rules }
         && result.RuleRollouts!.Count == result.Sets.Count;
 
+    /// <summary>Counts the runs in which nodes disagreed on a view's leader.</summary>
     private static RichText[] Disputes(IEnumerable<RuleRollout> all) =>
         [.. all.Where(rollout => rollout.RunsWithDispute > 0)
             .Select(rollout => RichText.Say(
@@ -75,8 +78,11 @@ internal static class RuleRolloutText
         _ => $"The new rules (not in flow-go) can ship node by node: {Evidence(rollout)}.",
     };
 
-    private static string Evidence(RuleRollout rollout) => rollout is { RunsWithDispute: 0, RunsWithHalt: 0 }
-        ? $"no disputed leader and no halt in {Count(rollout.Runs, "run")}"
-        : Invariant($"disputed leaders in {rollout.RunsWithDispute} of {Count(rollout.Runs, "run")} ")
-            + (rollout.RunsWithHalt == 0 ? "and no halt" : "and halted the chain");
+    private static string Evidence(RuleRollout rollout)
+    {
+        string runs = Count(rollout.Runs, "run");
+        if (rollout is { RunsWithDispute: 0, RunsWithHalt: 0 }) return $"no disputed leader and no halt in {runs}";
+        string halts = rollout.RunsWithHalt == 0 ? "and no halt" : "and halted the chain";
+        return Invariant($"disputed leaders in {rollout.RunsWithDispute} of {runs} {halts}");
+    }
 }

@@ -2,8 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What so few seeds can miss. It is an assumption if the Answer depends on it, and otherwise a note.
-/// </summary>
+/// <summary>Says how common an outcome can be and still be missed with this number of seeds. That is listed as an assumption if the Answer depends on it, and otherwise as a note.</summary>
 internal static class SeedsText
 {
     public static AnswerContent? Describe(ScenarioResult result)
@@ -18,6 +17,7 @@ internal static class SeedsText
             : new AnswerContent { Notes = [$"{label}: {text}"] };
     }
 
+    /// <summary>The gain on which the verdict rests; null for none.</summary>
     private static Contrast? FindGain(ScenarioResult result) => result switch
     {
         { Tune: { } tune } => tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain),
@@ -26,6 +26,7 @@ internal static class SeedsText
         _ => null,
     };
 
+    /// <summary>Whether the Answer may say that something, such as a halt, happened in no run.</summary>
     private static bool CallsAbsent(ScenarioResult result) => !result.AsksVerdict || result.RuleRollouts is not null
         || (result.Subject.IsUpgrade()
             && result.Divergence!.Arms.Any(arm => arm.RunsWithDivergence.Events == 0 || arm.Halts is []));

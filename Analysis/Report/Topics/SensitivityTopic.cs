@@ -12,6 +12,7 @@ namespace FlowSim.Analysis.Report;
 /// any reverses the verdict.</summary>
 internal static class SensitivityTopic
 {
+    /// <param name="marked">The same result, with "(not in flow-go)" in the sets' names where that applies.</param>
     public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
     {
         SensitivityResult sensitivity = result.Sensitivity!.Without(result.Unchanged);
@@ -43,19 +44,22 @@ internal static class SensitivityTopic
         };
         if (result.HasUntestedSet) return content;
 
+        // The first answer is the verdict. An answer with a reference is on the difference between two sets.
+        SensitivityAnswer main = answers[0];
+        RichText verdict =
+            UnchangedText.Untested(result) ?? Answer(InOrder(marked.Sensitivity!.Without(result.Unchanged))[0]);
+        string betterSet = main.Assumed.Verdict is VerdictKind.Worse ? main.Reference! : main.Set;
         return content with
         {
-            Verdict = [(opensAnswer ? "" : "Among the simulated variants: ") + (UnchangedText.Untested(result)
-                ?? Answer(InOrder(marked.Sensitivity!.Without(result.Unchanged))[0]))],
-            Recommended = answers[0].Reference is not { } reference ? []
-                : [answers[0].Assumed.Verdict is VerdictKind.Worse ? reference : answers[0].Set],
+            Verdict = [(opensAnswer ? "" : "Among the simulated variants: ") + verdict],
+            Recommended = main.Reference is null ? [] : [betterSet],
             Evidence =
             [
-                opensAnswer ? Values(answers[0]) : null, .. Details(answers[0]),
+                opensAnswer ? Values(main) : null, .. Details(main),
                 .. result.Unchanged.NoVariantDiffers ? [] : answers.Skip(1).Select(Answer),
                 .. Winners(result, sensitivity),
             ],
-            Details = [opensAnswer ? null : Values(answers[0]), .. answers.Select(Spread)],
+            Details = [opensAnswer ? null : Values(main), .. answers.Select(Spread)],
         };
     }
 
@@ -109,26 +113,24 @@ internal static class SensitivityTopic
         VariantEffect[] rows = [answer.Assumed, .. answer.Variants];
         bool isDifference = answer.Reference is not null;
         string level = rows.Max(effect => effect.Shift?.Level) is { } known ? Invariant($" ({100 * known:0}% CI)") : "";
-        return new SummaryTable(
-            MetricFormatter.Capitalized(format.Label)
-                + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
-                + (answer.Assumed.Estimate?.Statistic is Statistic.Mean or Statistic.Share ? ": means" : ": medians"),
-            ["", isDifference ? "difference" : "value", $"paired shift{level}",
-                .. isDifference ? ["verdict"] : (string[])[]],
-            [
-                .. rows.Select(effect => (RichText[])
-                [
-                    effect.Name,
-                    effect == answer.Assumed && effect.Estimate is { } assumed
-                        ? format.Format(assumed, isDifference).Wide
-                        : format.Cell(effect.Estimate, isDifference),
-                    effect.Shift is null ? "" : format.Paired(effect.Shift),
-                    .. isDifference ? [Verdict(effect)] : (string[])[],
-                ]),
-            ], [])
+        string difference = isDifference ? $", {answer.Set} minus {answer.Reference}" : "";
+        bool areMeans = answer.Assumed.Estimate?.Statistic is Statistic.Mean or Statistic.Share;
+        string title = $"{MetricFormatter.Capitalized(format.Label)}{difference}: {(areMeans ? "means" : "medians")}";
+        string[] header = isDifference
+            ? ["", "difference", $"paired shift{level}", "verdict"]
+            : ["", "value", $"paired shift{level}"];
+        return new SummaryTable(title, header, [.. rows.Select(CellsOf)], [])
+        { Tones = [.. rows.Select(effect => effect.Reverses ? Tone.Bad : Tone.Plain)] };
+
+        RichText[] CellsOf(VariantEffect effect)
         {
-            Tones = [.. rows.Select(effect => effect.Reverses ? Tone.Bad : Tone.Plain)],
-        };
+            // Only the assumed model's value has its interval.
+            RichText value = effect == answer.Assumed && effect.Estimate is { } assumed
+                ? format.Format(assumed, isDifference).Wide
+                : format.Cell(effect.Estimate, isDifference);
+            RichText shift = effect.Shift is null ? "" : format.Paired(effect.Shift);
+            return isDifference ? [effect.Name, value, shift, Verdict(effect)] : [effect.Name, value, shift];
+        }
     }
 
     /// <summary>The value as assumed, and its range; null if it was not measured.</summary>
@@ -136,9 +138,10 @@ internal static class SensitivityTopic
     {
         if (answer.Assumed.Estimate is not { } assumed) return null;
         MetricFormatter format = AmountsOf(answer);
-        return Say($"The {(answer.Reference is null ? "value" : "difference")} is {format.Text(assumed)} as assumed")
+        string noun = answer.Reference is null ? "value" : "difference";
+        return Say($"The {noun} is {format.Text(assumed)} as assumed")
             + (format.Interval(assumed) is { } interval ? Say($" ({interval})") : "")
-            + Say($" and ranges from {Range(answer, null)} over the tested variants.");
+            + Say($" and ranges from {Range(answer, assumption: null)} over the tested variants.");
     }
 
     /// <summary>The range of a single set's value with the assumption that moves it most; null for none.</summary>
@@ -164,9 +167,8 @@ internal static class SensitivityTopic
         VariantDecision[] others = [.. sensitivity.Decisions.Where(variantDecision => variantDecision.Winners.Count > 0
             && !variantDecision.Winners.Intersect(decision?.Winners ?? []).Any())];
         if (decision is not { Winners.Count: > 0 } || others.Length == 0) yield break;
-        yield return $"Leading as assumed: {Joined(decision.Winners, "and")}. Leading instead: "
-            + $"{Named(others,
-                variantDecision => $"{Joined(variantDecision.Winners, "and")} with {variantDecision.Variant}")}.";
+        RichText instead = Named(others, entry => $"{Joined(entry.Winners, "and")} with {entry.Variant}");
+        yield return $"Leading as assumed: {Joined(decision.Winners, "and")}. Leading instead: {instead}.";
     }
 
     private static string Subject(VariantEffect variant) =>
@@ -176,7 +178,7 @@ internal static class SensitivityTopic
     public static RichText Range(SensitivityAnswer answer, string? assumption)
     {
         IntervalEstimate[] values = [.. answer.Variants.Where(effect =>
-                effect.Assumption == (assumption ?? effect.Assumption))
+                assumption is null || effect.Assumption == assumption)
             .Append(answer.Assumed).Select(effect => effect.Estimate).OfType<IntervalEstimate>()
             .OrderBy(estimate => estimate.Value)];
         return $"{AmountsOf(answer).Text(values[0])} to {AmountsOf(answer).Text(values[^1])}";

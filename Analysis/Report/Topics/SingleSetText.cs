@@ -9,14 +9,15 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The summary of a scenario with one parameter set.</summary>
+/// <summary>Words the verdict of a scenario with one parameter set: a halt, the limits or the main metric's value, whichever applies first, and then the other primary metrics. An upgrade gets its risks instead.</summary>
 internal static class SingleSetText
 {
-    public static AnswerContent Describe(ScenarioResult result) => result.Subject.IsUpgrade()
-        ? DescribeRisks(result) : new()
-        {
-            Verdict = [HaltConclusion(result) ?? LimitConclusion(result) ?? Value(result), .. OtherValues(result)],
-        };
+    public static AnswerContent Describe(ScenarioResult result)
+    {
+        if (result.Subject.IsUpgrade()) return DescribeRisks(result);
+        RichText conclusion = HaltConclusion(result) ?? LimitConclusion(result) ?? Value(result);
+        return new AnswerContent { Verdict = [conclusion, .. OtherValues(result)] };
+    }
 
     /// <summary>The answer for an upgrade: how often nodes diverged, the downtime, and the other primary
     /// metrics.</summary>
@@ -25,8 +26,7 @@ internal static class SingleSetText
         DivergenceResult rates = result.Divergence!;
         RankingCounts counts = new(result, new DisplayNames(result));
         bool hasTable = result is { Downtime: null, HaltRisk: null, Runs: > 1 };
-        RichText?[] values = !hasTable ? [] : [.. result.Decides.Where(IsUnreported).Select(metric =>
-            counts.TallyOf(metric) is { } rate ? counts.Describe(rate) : Mean(result, metric))];
+        RichText?[] values = hasTable ? [.. result.Decides.Where(IsUnreported).Select(DescribeMetric)] : [];
         bool showsNodes = result is { Subject: AnswerSubject.Risk, HaltRisk: null }
             && ReportedMetrics.OfUpgrade(result).Any(ReportedMetrics.IsAboutNodes);
         RichText divergence = !showsNodes && counts.HasDivergence ? FrequencyText.Describe(rates)
@@ -39,6 +39,9 @@ internal static class SingleSetText
                 : [downtime, divergence, .. values, .. risks],
             Counted = ["divergence", .. hasTable ? counts.Codes : []],
         };
+
+        RichText? DescribeMetric(string metric) =>
+            counts.TallyOf(metric) is { } rate ? counts.Describe(rate) : Mean(result, metric);
 
         bool IsUnreported(string metric) => !ReportedMetrics.IsAboutNodes(metric)
             && metric != CountedRate.DivergedRuns.Metric
@@ -106,6 +109,7 @@ internal static class SingleSetText
             .Select(estimate => Value(result, estimate));
     }
 
+    /// <summary>A metric's value in the base case with its interval, and then its value under the worst condition.</summary>
     private static RichText Value(ScenarioResult result, MetricEstimate main)
     {
         MetricEstimate[] others = [.. result.Estimates.Where(metricEstimate => metricEstimate != main
@@ -136,8 +140,7 @@ internal static class SingleSetText
         return $"{start}{remark}{under}.";
     }
 
-    /// <summary>The worst condition's estimate; for a metric without a direction, the furthest from the usual value.
-    /// </summary>
+    /// <summary>The worst condition's estimate; for a metric without a direction, the furthest from the base value.</summary>
     private static MetricEstimate? Worst(IEnumerable<MetricEstimate> estimates, double usual) =>
         estimates.MaxBy(metricEstimate => MetricCatalogue.Named(metricEstimate.Metric).Criterion.Preferred switch
         {
@@ -165,7 +168,11 @@ internal static class SingleSetText
         SamplePeriods.Of(result, result.Sets[0], result.Conditions[0]) is not { LacksAfter: true };
 
     /// <summary>The first primary metric, or else the latency that users of the network notice.</summary>
-    public static MetricEstimate? MainOf(ScenarioResult result) => result.PrimaryMetrics.Count > 0
-        ? result.Find(ReachesRecovery(result) ? result.RankingMetrics[0] : result.PrimaryMetrics[0], result.Sets[0])
-        : result.Find(ArrivalObserver.FinalP50.Name, result.Sets[0]) ?? result.Estimates.FirstOrDefault();
+    public static MetricEstimate? MainOf(ScenarioResult result)
+    {
+        if (result.PrimaryMetrics.Count == 0)
+            return result.Find(ArrivalObserver.FinalP50.Name, result.Sets[0]) ?? result.Estimates.FirstOrDefault();
+        string metric = ReachesRecovery(result) ? result.RankingMetrics[0] : result.PrimaryMetrics[0];
+        return result.Find(metric, result.Sets[0]);
+    }
 }

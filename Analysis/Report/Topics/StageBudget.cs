@@ -50,7 +50,7 @@ internal sealed class StageBudget
     /// <summary>The sets that a report has room for.</summary>
     public IReadOnlyList<SampleBudget> Sets { get; }
 
-    /// <summary>The baseline and the set that the answer is about, if they sealed anything.</summary>
+    /// <summary>The baseline and then the set that the answer is about, if they sealed anything.</summary>
     public IReadOnlyList<SampleBudget> Compared { get; }
 
     /// <summary>The stages, without emergency sealing unless it occurred.</summary>
@@ -68,6 +68,8 @@ internal sealed class StageBudget
             StageText[] requested = [.. Stages.Where(stage => last is null || stage.Stage <= last)];
             double min = MinChange * Compared.Max(set => requested.Sum(stage => set.Means[stage.Index]));
             StageText[] largest = [.. requested.Where(stage => Size(stage) > min).OrderByDescending(Size)];
+
+            // If the largest difference is clear, none is named that may be chance.
             if (largest is [var first, ..] && IsClear(first)) largest = [.. largest.TakeWhile(IsClear)];
             return [.. largest.Take(MaxNamed)];
 
@@ -86,7 +88,7 @@ internal sealed class StageBudget
     public static AnswerContent? Describe(ScenarioResult result)
     {
         SampleBudget[] budgets = ReportedBudgets(result);
-        if (All(result, budgets, null) is not [var first, ..] conditions)
+        if (All(result, budgets, subject: null) is not [var first, ..] conditions)
         {
             return budgets.All(budget => budget.IsStored) ? null
                 : new AnswerContent { Notes = [$"The time to seal by stage is {SymptomText.NotStored}."] };
@@ -111,7 +113,7 @@ internal sealed class StageBudget
 
     public string NameOf(SampleBudget set) => set.Set + (result.IsInFlowGo(set.Set) ? "" : ArmLabels.NotInFlowGo);
 
-    /// <inheritdoc cref="SymptomLabel.Remark"/>
+    /// <summary>A set's symptoms, or that it is not tested under this condition; empty for neither.</summary>
     public string RemarkOn(SampleBudget set) => SymptomLabel.Remark(result, set.Set, Condition);
 
     /// <summary>How to read a table or chart that shows some of the sets.</summary>
@@ -141,6 +143,7 @@ internal sealed class StageBudget
         ];
     }
 
+    /// <summary>The last stage that is part of a primary metric; null if none is a latency of transactions.</summary>
     private static LatencyStage? LastRequested(ScenarioResult result) => ExplainedMetrics
         .Where(entry => entry.Metrics.Any(metric => result.PrimaryMetrics.Contains(metric.Name)))
         .Max(entry => (LatencyStage?)entry.Last);

@@ -2,8 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The latency budget under one condition as stacked bars, which the report and the plot both draw.</summary>
-/// <param name="KeyTitle">Says whose values the key has.</param>
+/// <summary>The mean time to seal under one condition, split into stages, as a stacked bar per set. The HTML report and the plot both draw it.</summary>
+/// <param name="KeyTitle">The heading of the list of stages, which names the sets whose values it has.</param>
 internal sealed record StageChart(string Title, string Condition, IReadOnlyList<StageBar> Bars, string KeyTitle,
     IReadOnlyList<StageKey> Stages, IReadOnlyList<string> Notes)
 {
@@ -11,7 +11,8 @@ internal sealed record StageChart(string Title, string Condition, IReadOnlyList<
     public IReadOnlyList<string> Kinds { get; } =
         ["waiting", "consensus, with leaders' delays", "work and data transfer"];
 
-    /// <inheritdoc cref="StageBudget.All(ScenarioResult, string)"/>
+    /// <summary>A chart for each condition under which transactions were sealed.</summary>
+    /// <param name="subject">The set to compare with the baseline; null for the one in the conclusion.</param>
     public static StageChart[] All(ScenarioResult result, string? subject = null) =>
         [.. StageBudget.All(new ArmLabels(result).Labelled(), subject).Select(Of)];
 
@@ -29,19 +30,25 @@ internal sealed record StageChart(string Title, string Condition, IReadOnlyList<
             string.Join(" → ", budget.Compared.Select(set => StageBudget.Seconds.Number(set.Means[stage.Index]))),
             differing.Contains(stage));
 
-        StageBar BarOf(SampleBudget set) => new(budget.NameOf(set),
-            set.Runs == 0 ? [] : [.. budget.Stages.Select(stage => set.Means[stage.Index])],
-            StageBudget.Total(set).Text
-                + (set is { Runs: > 0, LeftOut: > 0 and var share } ? $", {Notation.Rate.Text(share)} not sealed" : "")
-                + (budget.RemarkOn(set) is { Length: > 0 } remark ? $"; {remark}" : ""),
-            set.LeftOut ?? 0);
+        StageBar BarOf(SampleBudget set)
+        {
+            double[] seconds = set.Runs == 0 ? [] : [.. budget.Stages.Select(stage => set.Means[stage.Index])];
+            double unsealed = set.LeftOut ?? 0;
+            string text = StageBudget.Total(set).Text;
+            if (set.Runs > 0 && unsealed > 0) text += $", {Notation.Rate.Text(unsealed)} not sealed";
+            if (budget.RemarkOn(set) is { Length: > 0 } remark) text += $"; {remark}";
+            return new(budget.NameOf(set), seconds, text, unsealed);
+        }
     }
 }
 
-/// <param name="Seconds">The mean of each stage; empty if the set has no budget.</param>
-/// <param name="Text">The total, and the share of transactions that it lacks.</param>
-/// <param name="Unsealed">That share.</param>
+/// <summary>One set's bar.</summary>
+/// <param name="Seconds">The mean of each stage; empty if the set has no values.</param>
+/// <param name="Text">The total, with any unsealed share and symptoms.</param>
+/// <param name="Unsealed">The share of transactions that were not sealed.</param>
 internal sealed record StageBar(string Set, IReadOnlyList<double> Seconds, string Text, double Unsealed);
 
+/// <summary>One entry in the list of stages.</summary>
+/// <param name="End">Describes the event that ends the stage.</param>
 /// <param name="Differs">Whether it is among those in which the compared sets differ most.</param>
 internal sealed record StageKey(string Label, StageKind Kind, string End, string Values, bool Differs);

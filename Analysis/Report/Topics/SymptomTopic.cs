@@ -5,10 +5,9 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What limits the counts of symptoms.</summary>
+/// <summary>The assumptions on what the counts of symptoms leave out: planned pauses, and stalls that time compression shortens or hides.</summary>
 internal static class SymptomTopic
 {
-    /// <summary>Planned pauses, and the limits of compression.</summary>
     public static AnswerContent Describe(ScenarioResult result) => new()
     {
         Assumptions = [("pause", Planned(result)), ("time", Understated(result))],
@@ -30,9 +29,10 @@ internal static class SymptomTopic
                 .Where(symptom => symptom.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
                 .Select(symptom => symptom.Run).Where(RealLengths.MayHideBackOff),
         ];
-        // The wait for a late quorum has its real length already.
-        if (runs.OrderBy(run => run.Health is not null && LivenessValues.AwaitsLateQuorum(run)).FirstOrDefault()
-            is not { Key: var key }) return null;
+        // Prefer a run that does not just wait for a late quorum, as that wait has its real length already.
+        Measurement? example =
+            runs.OrderBy(run => run.Health is not null && LivenessValues.AwaitsLateQuorum(run)).FirstOrDefault();
+        if (example is not { Key: var key }) return null;
         const string Caveat =
             "Compression understates timeout back-off and overlapping downtimes, so real stalls may be much longer.";
         return !result.IsArmStudy ? Caveat

@@ -9,7 +9,7 @@ using static FlowSim.Analysis.Report.Strings;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Words the answer of <c>flowsim tune</c>: whether to change today's parameter values, and to which. It
-/// advises separately on flags, which operators can set now, and on constants, which need a flow-go release.</summary>
+/// advises separately on flags, which operators can set now, and on constants, which need a flow-go release. So there are two choices: <c>Overall</c>, among all proposed sets, and <c>FlagsOnly</c>. Each has an advice and, if any, the proposed set that it is about.</summary>
 internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     public AnswerContent Describe()
@@ -50,8 +50,15 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     }
 
     /// <summary>Whether the advice without a release differs from the overall one.</summary>
-    private bool HasFlagsAdvice => !AdvisesFlags && ((tune.Overall.Set is { } set && tune.Find(set).Flags is null)
-        || (tune.FlagsOnly is { } choice && choice.Set != tune.Overall.Set));
+    private bool HasFlagsAdvice
+    {
+        get
+        {
+            if (AdvisesFlags) return false;
+            bool needsMoreThanFlags = tune.Overall.Set is { } set && tune.Find(set).Flags is null;
+            return needsMoreThanFlags || (tune.FlagsOnly is { } choice && choice.Set != tune.Overall.Set);
+        }
+    }
 
     /// <summary>Whether the overall advice is to change flags.</summary>
     private bool AdvisesFlags =>
@@ -81,14 +88,15 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                    set.Changes.FirstOrDefault(parameter => parameter.Name == change.Name)?.Value ?? "same")],
         ];
         if (rows.Length == 0) yield break;
-        yield return new SummaryTable("Parameter values",
-        ["", $"{tune.Today} (today)", .. sets.Select(proposedSet => proposedSet.Set)],
-        [
-            .. rows,
-            ["needs", "", .. sets.Select(set =>
-                set.HasOtherChanges ? "other changes too" : set.NeedsRelease ? "a release"
-                    : set.Changes.All(change => change.IsFlag) ? "flags only" : "more than flags")],
-        ], []);
+        string[] header = ["", $"{tune.Today} (today)", .. sets.Select(proposedSet => proposedSet.Set)];
+        yield return new SummaryTable("Parameter values", header, [.. rows, ["needs", "", .. sets.Select(Needs)]], []);
+
+        static string Needs(ProposedSet set) => set switch
+        {
+            { HasOtherChanges: true } => "other changes too",
+            { NeedsRelease: true } => "a release",
+            _ => set.Changes.All(change => change.IsFlag) ? "flags only" : "more than flags",
+        };
     }
 
     private RichText Answer()
@@ -141,7 +149,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             TuneAdvice.TradeOff when gain is null =>
                 $"Trade-off: {name} has both gains and costs vs today's values.",
             TuneAdvice.TradeOff => Say($"Trade-off: {name} {Effect(gain, hasAmount: false)}{Where(gain)} but ")
-                + (cost is null ? "not both typically and on average." : Say($"{Effect(cost, false)}{Where(cost)}.")),
+                + (cost is null ? "not both typically and on average."
+                    : Say($"{Effect(cost, hasAmount: false)}{Where(cost)}.")),
             _ => $"No verdict on {name}: {WhyNoVerdict(choice)}.",
         };
 
@@ -157,7 +166,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         bool isConfirmed = choice.Decision.PlaceOf(choice.Set ?? tune.Today).Place is not SetPlace.LimitUnconfirmed;
         NoVerdict why = isConfirmed ? NoVerdict.Find(result, choice.Decision, choice.VersusToday)
-            : new(OpenReason.UnconfirmedLimit, null, choice.Set ?? tune.Today);
+            : new(OpenReason.UnconfirmedLimit, Change: null, choice.Set ?? tune.Today);
         NoVerdictText text = new(result, why, set => set);
         return why.NeedsSeeds ? $"{text.Statement()}; {text.Advice}" : text.Statement();
     }
@@ -166,12 +175,13 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     /// The proposed set's largest gain over the baseline, under any condition. If the same metric also improves in the
     /// base case, returns that comparison instead.
     /// </summary>
-    public static Contrast? Gain(TuneChoice choice) =>
-        choice.VersusToday.Where(contrast => contrast.IsGain && !contrast.IsMixed).ToArray() is [var largest, ..] gains
-            ? gains.FirstOrDefault(contrast =>
-                (contrast.Metric, contrast.Condition) == (largest.Metric, VariantComparison.BaseCase),
-                largest)
-            : choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
+    public static Contrast? Gain(TuneChoice choice)
+    {
+        Contrast[] gains = [.. choice.VersusToday.Where(contrast => contrast.IsGain && !contrast.IsMixed)];
+        if (gains is not [var largest, ..]) return choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
+        return Array.Find(gains, gain => gain.Metric == largest.Metric && gain.Condition is VariantComparison.BaseCase)
+            ?? largest;
+    }
 
     private Drawback? SeriousDrawback(string set) => result.Drawbacks
         .Where(drawback => drawback.IsSerious && drawback.Contrast.Set == set)
@@ -227,10 +237,15 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     private IEnumerable<RichText> Standing(TuneChoice choice)
     {
         if (choice.Set is null) yield break;
-        yield return $"This is {choice.Set}" + (Gain(choice) is not { Difference: not null } gain ? "."
-            : Say($": {LabelOf(gain)} {ContrastText.Values(gain)}{MetricFormatter.Under(gain.Condition, result)} ("
-                + $"{Gap(gain)}")
-                + (NoVerdictText.Hint(gain) is { } hint ? $"; {Word(gain)}: {hint})." : ")."));
+        RichText sentence = $"This is {choice.Set}";
+        if (Gain(choice) is { Difference: not null } gain)
+        {
+            string condition = MetricFormatter.Under(gain.Condition, result);
+            string advice = NoVerdictText.Hint(gain) is { } hint ? $"; {Word(gain)}: {hint}" : "";
+            sentence += Say($": {LabelOf(gain)} {ContrastText.Values(gain)}{condition} ({Gap(gain)}{advice})");
+        }
+
+        yield return sentence + ".";
         if (choice.Advice is TuneAdvice.NoSingleWinner)
         {
             yield return $"No eligible set beats {Joined(choice.Decision.At(SetPlace.Unbeaten), "or")}; "
@@ -256,16 +271,19 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             yield return $"Do not set the flags of {set.Set} before the release: they were confirmed only with it.";
     }
 
+    /// <summary>Says if a set is fragile: one step in a parameter makes it clearly worse, or a model variant beats it.</summary>
     private static IEnumerable<RichText> Weaknesses(ProposedSet set)
     {
         if (set.WorstStep is { } step && (step.IsRuledOut || !step.IsWithinMargin))
         {
-            yield return $"Drawback of {set.Set}: one step away, at {step.Parameter} {step.Value}, "
-                + (step.IsRuledOut ? Invariant($"most of {step.Seeds} runs break a limit or halt.")
-                    : step.Loss is not { } loss ? "some runs halt or end too early."
-                    : Say($"{MetricCatalogue.Named(step.Metric).DisplayName} is "
-                        + $"{new MetricFormatter(step.Metric, [], loss).Step(loss)} ")
-                        + Invariant($"worse (mean of {step.Seeds} seeds)."));
+            RichText effect = step switch
+            {
+                { IsRuledOut: true } => Invariant($"most of {step.Seeds} runs break a limit or halt."),
+                { Loss: { } loss } => Say($"{MetricCatalogue.Named(step.Metric).DisplayName} is "
+                    + $"{new MetricFormatter(step.Metric, [], loss).Step(loss)} worse (mean of {step.Seeds} seeds)."),
+                _ => "some runs halt or end too early.",
+            };
+            yield return $"Drawback of {set.Set}: one step away, at {step.Parameter} {step.Value}, " + effect;
         }
 
         if (set.Variants is { Unbeaten.Count: 0 } variants)

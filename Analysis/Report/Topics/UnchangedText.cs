@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Sentences on the sets, conditions and model variants that changed no run.</summary>
 internal static class UnchangedText
 {
-    /// <summary>The conclusion if no set differed, and the model variants that the finding leaves out.</summary>
+    /// <summary>The conclusion if no set differed, and the inputs without effect that no finding reports.</summary>
     public static AnswerContent Describe(ScenarioResult result)
     {
         string[] builtIn =
@@ -26,17 +26,21 @@ internal static class UnchangedText
         ? "Nothing was tested: no condition or model variant changed a run."
         : null;
 
-    /// <summary>The challenges that changed a run, if the sets differ and so have a verdict to test.</summary>
+    /// <summary>The model variants under <c>challenge</c> that changed a run; none if no set differs, as there is then no verdict to test.</summary>
     public static string[] Tested(ScenarioResult result) => result.Unchanged.NoSetDiffers ? []
         : [.. result.Challenges.Except(result.Unchanged.IdleVariants)];
 
     private static string? Answer(ScenarioResult result)
     {
         if (!result.Unchanged.NoSetDiffers) return null;
-        string sets = result.HasCells ? "cells" : result.IsSearch ? "sets that the search tried" : "sets";
-        if (result.Unchanged.Inputs.Select(input => NoEffectFindings.Reason(input, result)).Distinct().ToArray()
-            is [{ } reason])
-            return $"Nothing was compared, as {reason}.";
+        string sets = result switch
+        {
+            { HasCells: true } => "cells",
+            { IsSearch: true } => "sets that the search tried",
+            _ => "sets",
+        };
+        string?[] reasons = [.. result.Unchanged.Inputs.Select(input => NoEffectFindings.Reason(input, result))];
+        if (reasons.Distinct().ToArray() is [{ } reason]) return $"Nothing was compared, as {reason}.";
         return result.Unchanged.NoSetCanDiffer
             ? $"Nothing was compared: all {sets} have the same runs, as their differences cannot apply here."
             : $"All {sets} have the same runs in {Count(result.Seeds, "seed")}: no situation arose in which their "

@@ -34,11 +34,13 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         if (!result.Subject.IsUpgrade())
             return common with { Tables = [DivergenceTable.Build(rates)], Notes = [.. Limits(rates)] };
 
-        bool isCompared = result is not { Decision: null, Curve: null };
+        bool isCompared = result.Decision is not null || result.Curve is not null;
         SweepTable? sweep = isCompared && result.IsArmStudy && SweepTrend.HasLines(result) ? new(result) : null;
+
+        // A study shows the rates by kind of start only under one condition, and only if any comparison is of strategies.
         bool hasKinds = !result.IsArmStudy || (isCompared ? ComparesStrategies : result.Conditions.Count == 1);
-        string sets = Invariant($"{result.Sets.Count} {(ComparesStrategies ? "strategies" : "sets")}")
-            + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "");
+        string sets = Invariant($"{result.Sets.Count} {(ComparesStrategies ? "strategies" : "sets")}");
+        if (result.Conditions.Count > 1) sets += $" x {Count(result.Conditions.Count, "condition")}";
         return common + new AnswerContent
         {
             Size = isCompared ? Size(rates, sets) : Size(rates),

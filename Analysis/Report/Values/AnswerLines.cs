@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>An Answer has one fact per line. An indented line is an item under the heading above it.</summary>
+/// <summary>Builds and splits the lines of an Answer, which has one fact per line. An indented line is an item under the heading above it.</summary>
 internal static partial class AnswerLines
 {
     public const string Indent = "  ";
@@ -16,7 +16,7 @@ internal static partial class AnswerLines
 
     public static bool IsItem(string line) => line.StartsWith(Indent, StringComparison.Ordinal);
 
-    /// <summary>The lines of a claim. Each sentence begins one.</summary>
+    /// <summary>Splits a text into lines, at its line breaks and after each sentence.</summary>
     public static string[] Split(string claim) => LineEnd().Split(claim);
 
     /// <summary>A claim as running text, for places that have no room for lists.</summary>
@@ -28,6 +28,7 @@ internal static partial class AnswerLines
         return string.Join(' ', sentences.Select(sentence => $"{sentence.TrimEnd('.')}."));
     }
 
+    /// <summary>Matches a line break, or the space after a full stop that is not part of an ellipsis.</summary>
     [GeneratedRegex(@"\n|(?<=[^.]\.) (?=\S)")]
     private static partial Regex LineEnd();
 }

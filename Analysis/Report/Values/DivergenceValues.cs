@@ -3,7 +3,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>How many nodes of an arm diverged.</summary>
+/// <summary>Computes how many nodes of an arm (one set under one condition) diverged per upgrade.</summary>
 internal static class DivergenceValues
 {
     /// <summary>

@@ -13,6 +13,7 @@ internal enum UnitAt : byte
     Both,
 }
 
+/// <summary>One of the three numbers of a <see cref="FormattedValue"/>: itself, or an end of its interval.</summary>
 internal enum ValuePart : byte
 {
     Value,
@@ -23,12 +24,13 @@ internal enum ValuePart : byte
 /// <summary>A measured value with its unit, confidence interval and censoring, and each way in which reports print it.
 /// It can stand for the largest of several values (its population), and then reads <c>up to 6 min</c>.</summary>
 /// <param name="Value">In the metric's own unit, like the ends of the interval.</param>
-/// <param name="Notation">That of the value and of both ends.</param>
+/// <param name="Notation">The unit and rounding of the value and of both ends.</param>
 internal sealed record FormattedValue(double Value, Notation Notation, CensoringKind Censoring = CensoringKind.None)
 {
     /// <summary>Whether it is a difference, which has a plus sign if positive.</summary>
     public bool IsDifference { get; init; }
 
+    /// <summary>Whether positive ends of the interval have a plus sign.</summary>
     public bool HasSignedEnds { get; init; }
 
     /// <summary>Whether halts hide so much that the value says nothing.</summary>
@@ -50,6 +52,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
 
     public double? High { get; private init; }
 
+    /// <summary>The confidence level, such as 0.9.</summary>
     private double? Level { get; init; }
 
     /// <summary>The value without its unit or bound.</summary>
@@ -61,8 +64,15 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     /// <summary>The value and its unit alone, for a table that marks bounds in its own way.</summary>
     public RichText Amount => Never is { } waits ? NeverText(waits) : Number + Notation.Unit;
 
-    /// <summary>For instance <c>≥ 2.88 s</c> or <c>mean 0.25</c>. The heading must name a population.</summary>
-    public RichText Cell => IsUnknown ? "unknown" : (IsMeanPerRun ? "mean " : "") + Marked(Amount);
+    /// <summary>For a table cell, such as <c>≥ 2.88 s</c> or <c>mean 0.25</c>. It omits "up to", so the heading must say if it is the largest of several.</summary>
+    public RichText Cell
+    {
+        get
+        {
+            if (IsUnknown) return "unknown";
+            return (IsMeanPerRun ? "mean " : "") + Marked(Amount);
+        }
+    }
 
     /// <summary>For instance <c>≥2.88 s</c>, under a heading that names the statistic.</summary>
     public RichText Narrow => (this with { IsNarrow = true, IsMeanPerRun = false }).Cell;
@@ -91,7 +101,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
         }
     }
 
-    /// <summary>The <see cref="Words"/> without an "up to" that says nothing.</summary>
+    /// <summary>The <see cref="Words"/>, but without "up to" if all members of the population print alike.</summary>
     public RichText Plainly => IsUniform ? Alone().Words : Words;
 
     /// <summary>Whether all members of the population print alike.</summary>
@@ -110,8 +120,12 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     public static FormattedValue Of(Estimate mean, Notation notation) => Of(IntervalEstimate.OfShare(mean)!, notation);
 
     /// <summary>A share of cases, nodes or runs; null without any.</summary>
-    public static FormattedValue? Of(Frequency count) => count.ForDisplay is not { } rate ? null
-        : Of(rate, Notation.Rate) with { Censoring = count.Censored > 0 ? CensoringKind.AtLeast : CensoringKind.None };
+    public static FormattedValue? Of(Frequency count)
+    {
+        if (count.ForDisplay is not { } rate) return null;
+        CensoringKind censoring = count.Censored > 0 ? CensoringKind.AtLeast : CensoringKind.None;
+        return Of(rate, Notation.Rate) with { Censoring = censoring };
+    }
 
     /// <summary>The share of some cases that diverged; null without any.</summary>
     public static FormattedValue? Of(KindRate rate) => Of(rate.Diverged with { Censored = rate.Censored });
@@ -124,8 +138,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     /// <summary>The longest of some durations, such as the stalls of several runs.</summary>
     public static FormattedValue Longest(IEnumerable<CensoredValue> seconds) => Largest(seconds.Select(Duration));
 
-    /// <summary>The largest of some figures, with all their populations. If any is censored, that one might be the
-    /// largest, so the result is a lower bound.</summary>
+    /// <summary>The largest of some values, whose population is all of theirs. If any is censored, that one might be the largest, so the result is a lower bound.</summary>
     public static FormattedValue Largest(IEnumerable<FormattedValue> values)
     {
         FormattedValue[] all = [.. values];
@@ -148,7 +161,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     public FormattedValue Times(double total, Notation notation) =>
         this with { Value = total * Value, Low = total * Low, High = total * High, Notation = notation };
 
-    /// <summary>Marks another spelling of the value, such as the counts of a share, with its bound.</summary>
+    /// <summary>Adds this value's sign of censoring to any text for it: <c>3 of 10</c> becomes <c>≥ 3 of 10</c>.</summary>
     public RichText Marked(RichText amount)
     {
         if (Never is not null) return Amount;

@@ -122,6 +122,7 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     /// <summary>The notation of points in time, up to the latest of them.</summary>
     public static Notation ForTime(double latest) => latest < HoursFrom.TotalSeconds ? Seconds : Clock;
 
+    /// <summary>A fixed number of decimals.</summary>
     /// <param name="scale">The factor from the metric's unit to this one.</param>
     public static Notation WithDecimals(int decimals, string unit, double scale = 1) =>
         new(unit, value => Fixed(value * scale, decimals));
@@ -138,7 +139,8 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     public string Number(double value, bool isSigned = false)
     {
         string digits = Magnitude(Math.Abs(value));
-        if (digits.AsSpan().IndexOfAnyExcept("0.") < 0) return digits;
+        bool roundsToZero = digits.AsSpan().IndexOfAnyExcept("0.") < 0;
+        if (roundsToZero) return digits;
         if (value < 0) return $"-{digits}";
         return isSigned ? $"+{digits}" : digits;
     }
@@ -157,6 +159,7 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     private static string Rounded(double value, Func<double, double> round)
     {
         if (value <= 0) return "0";
+        // The inner rounding removes floating-point noise, which Floor or Ceiling would turn into a whole step.
         double step = Math.Pow(10, Math.Floor(Math.Log10(value)) - 1);
         return Invariant($"{round(Math.Round(value / step, 6)) * step:#,0.##########}");
     }

@@ -5,9 +5,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Text that keeps the measured values in it as <see cref="FormattedValue"/>s until <see cref="Text"/> prints
 /// them. Two instances are equal if they print alike.</summary>
-/// <remarks>An interpolated string that is assigned to it keeps its figures. As an operand of <c>+</c>, <c>?:</c> or
-/// <c>switch</c>, or as the result of a lambda, C# would make it a string first: wrap it in <see cref="Say"/> there.
-/// </remarks>
+/// <remarks>An interpolated string that is assigned to it keeps its values. As an operand of <c>+</c>, <c>?:</c> or <c>switch</c>, or as the result of a lambda, C# would make it a string first: wrap it in <see cref="Say"/> there. A mark is a shared instance that serves as a separator. It is found by identity, so equal words in users' text are no mark.</remarks>
 [InterpolatedStringHandler]
 internal sealed class RichText : IEquatable<RichText>
 {
@@ -17,7 +15,7 @@ internal sealed class RichText : IEquatable<RichText>
     public RichText(int literalLength, int formattedCount) =>
         pieces = new(Math.Sign(literalLength) + 2 * formattedCount);
 
-    /// <summary>One number of a figure.</summary>
+    /// <summary>Text that consists of one number: a value, or an end of its interval.</summary>
     public RichText(FormattedValue value, ValuePart part) => pieces = [new("", value, part)];
 
     private RichText(IEnumerable<Piece> pieces) => this.pieces = [.. pieces];
@@ -25,7 +23,7 @@ internal sealed class RichText : IEquatable<RichText>
     public string Text =>
         field ??= string.Concat(pieces.Select(piece => piece.Value?.Print(piece.Part) ?? piece.Words));
 
-    /// <summary>The figures that it quotes, in order.</summary>
+    /// <summary>The measured values in the text, in order.</summary>
     public IEnumerable<FormattedValue> Figures =>
         pieces.Select(piece => piece.Value).OfType<FormattedValue>().Distinct();
 
@@ -34,6 +32,7 @@ internal sealed class RichText : IEquatable<RichText>
 
     public static RichText operator +(RichText? first, RichText? second) => Concat([first, second]);
 
+    /// <summary>Makes the compiler build an interpolated string as a <see cref="RichText"/>.</summary>
     public static RichText Say(RichText interpolated) => interpolated;
 
     public static RichText Concat(IEnumerable<RichText?> parts) => new(parts.SelectMany(part => part?.pieces ?? []));
@@ -41,22 +40,20 @@ internal sealed class RichText : IEquatable<RichText>
     public static RichText Join(string separator, IEnumerable<RichText?> parts) =>
         Concat(parts.Select((part, i) => i == 0 ? part : separator + part));
 
-    /// <summary>Changes the words with which it opens, if it does not open with a number.</summary>
+    /// <summary>A copy in which the words before the first number are changed.</summary>
     public RichText WithOpening(Func<string, string> change)
     {
         Piece[] opening = [.. pieces.TakeWhile(piece => piece.Value is null)];
         return change(new RichText(opening).Text) + new RichText(pieces.Skip(opening.Length));
     }
 
-    /// <summary>The parts between the places where a mark was added. Words that only read like it divide nothing.
-    /// </summary>
+    /// <summary>Splits the text at each occurrence of a mark.</summary>
     public string[] SplitAt(RichText mark)
     {
         int at = pieces.FindIndex(piece => ReferenceEquals(piece, mark.pieces[0]));
         return at < 0 ? [Text] : [new RichText(pieces[..at]).Text, .. new RichText(pieces[(at + 1)..]).SplitAt(mark)];
     }
 
-    /// <summary>Whether a mark was added. Words that only read like it do not count.</summary>
     public bool Has(RichText mark) => SplitAt(mark) is not [_];
 
     public void AppendLiteral(string words) => pieces.Add(new Piece(words));

@@ -7,6 +7,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Names, counts and lists in words.</summary>
 internal static class Strings
 {
+    /// <summary>The most sets that a sentence names one by one.</summary>
     public const int MaxNamedSets = 3;
 
     /// <summary>The name of a kind, role or outcome in tables and CSV files: <c>old-version</c>.</summary>
@@ -17,6 +18,7 @@ internal static class Strings
 
     public static string Count(int count, string what) => Invariant($"{count} {what}{(count == 1 ? "" : "s")}");
 
+    /// <summary>For instance <c>a, b and c</c>.</summary>
     public static string Joined(IEnumerable<string> names, string word) =>
         Joined(names.Select(name => (RichText)name), word).Text;
 
@@ -37,6 +39,7 @@ internal static class Strings
         ? Joined([.. all[..10], Invariant($"{all.Length - 10} more")], word)
         : Joined(names, word);
 
+    /// <summary>Says what happened to transactions, given how many were refused and how many lost.</summary>
     public static string LossVerb(long refused, long lost) => (refused, lost) switch
     {
         (0, _) => "lost",
@@ -44,7 +47,7 @@ internal static class Strings
         _ => "refused or lost",
     };
 
-    /// <summary>The singular of a predicate that begins with a verb in the plural.</summary>
+    /// <summary>Puts a predicate's leading verb into the singular: <c>catch up</c> becomes <c>catches up</c>.</summary>
     public static string Singular(string predicate)
     {
         string verb = predicate.Split(' ')[0];

@@ -12,6 +12,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
 
     public void Write(AnswerParts answer)
     {
+        // An interactive terminal repeats the decision at the end, if it has scrolled away.
         Screen.Behind(text)?.Remember(answer);
         Line(answer.Question);
         foreach (string error in answer.Errors) Line(error, Tone.Bad);

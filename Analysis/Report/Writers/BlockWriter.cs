@@ -2,8 +2,7 @@ using System.IO;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Lays out blocks under one line of headings. No cell wraps: a name that does not fit gets its own line.
-/// </summary>
+/// <summary>Writes result blocks to a terminal, in columns under one line of headings. No cell wraps: a label that does not fit gets its own line.</summary>
 internal sealed class BlockWriter
 {
     private const string Gap = "  ", RowIndent = "    ";
@@ -24,7 +23,7 @@ internal sealed class BlockWriter
         cellStart = Math.Max(Gap.Length, RowIndent.Length + labelWidth + Gap.Length + Math.Min(0, room));
     }
 
-    /// <summary>The headings recur only where they change.</summary>
+    /// <summary>Writes the blocks, and repeats the headings only where they change.</summary>
     public static void Write(TextWriter text, IReadOnlyList<ResultBlock> blocks, int width)
     {
         int[] filled = ResultBlock.FilledColumns(blocks);

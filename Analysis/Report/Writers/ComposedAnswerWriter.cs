@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Lays out a result's summary for a terminal or as Markdown.</summary>
 internal static class ComposedAnswerWriter
 {
-    /// <summary>Writes a statement as plain text; every paragraph ends with an empty line.</summary>
+    /// <summary>Writes the answer and then its details as plain text.</summary>
     /// <param name="columns">The terminal's width; null if output is redirected.</param>
     public static void WriteTerminal(TextWriter text, ComposedAnswer statement, int? columns)
     {
@@ -15,6 +15,6 @@ internal static class ComposedAnswerWriter
         writer.Write(statement.Appendix.After(answer));
     }
 
-    /// <summary>A statement as Markdown, ending with an empty line.</summary>
+    /// <summary>The answer and its details as Markdown, ending with an empty line.</summary>
     public static string Markdown(ComposedAnswer answer) => MarkdownAnswer.Format(answer);
 }

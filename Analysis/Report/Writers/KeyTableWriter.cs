@@ -10,13 +10,13 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
     private const int Gap = 2, NarrowestLabel = 24, PreferredLabel = 52, ShortHeading = 6;
     private const int MaxHeadingLines = 6, DefaultHeadingLines = 3;
 
-    /// <summary>Fitting a table wraps each heading many times.</summary>
+    /// <summary>A cache, as fitting a table wraps each heading many times.</summary>
     private readonly Dictionary<string, string[]> wordsOfHeadings = [];
 
     private readonly int labelWidth = table.Rows.Select(row => Indent(row).Length + row.Label.Length)
         .Concat(table.Corner.Split(' ').Select(word => word.Length)).Max();
 
-    /// <summary>The width to which the labels can wrap.</summary>
+    /// <summary>The narrowest width to which the labels may be wrapped. No word is broken.</summary>
     private int MinLabelWidth => Math.Min(labelWidth, table.Rows.Append(new KeyRow(table.Corner))
         .SelectMany(row => row.Label.Split(' '), (row, word) => Indent(row).Length + 1 + word.Length)
         .Append(NarrowestLabel).Max());
@@ -45,12 +45,16 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
     private void WriteBlock(TextWriter text, KeyColumn[] columns)
     {
         int min = MinLabelWidth, preferred = Math.Max(min, Math.Min(labelWidth, PreferredLabel));
+
+        // Take the fewest lines of headings that leave enough room. Up to the default, headings wrap before labels do.
         int lines = Enumerable.Range(1, MaxHeadingLines).FirstOrDefault(
             max => RoomForLabels(Widths(columns, max)) >= (max < DefaultHeadingLines ? preferred : min),
             MaxHeadingLines);
         int[] values = Widths(columns, lines);
         int first = Math.Clamp(RoomForLabels(values), min, Math.Max(labelWidth, table.Corner.Length));
         int[] widths = [first, .. values];
+
+        // The headings of the groups of columns come first, then those of the columns.
         WriteRow(text, [first, .. Groups(columns).Select(group => Span(values[group]))],
             [[], .. Groups(columns).Select(group => Wrapped(columns[group][0].Group, Span(values[group])))]);
         WriteRow(text, widths,
@@ -68,6 +72,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
         }
     }
 
+    /// <summary>Writes a row whose cells may have several lines.</summary>
     /// <param name="tones">Null for headings, whose last lines align.</param>
     private static void WriteRow(TextWriter text, int[] widths, string[][] cells, Tone[]? tones = null)
     {
@@ -77,7 +82,8 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
             int spaces = Gap;
             foreach ((int i, string[] cell) in cells.Index())
             {
-                if (cell.ElementAtOrDefault(tones is null ? line - height + cell.Length : line) is [_, ..] words)
+                int lineInCell = tones is null ? line - height + cell.Length : line;
+                if (cell.ElementAtOrDefault(lineInCell) is [_, ..] words)
                 {
                     text.Write(new string(' ', Math.Max(Gap, spaces)));
                     TerminalLines.Write(text, words, tones?[i] ?? Tone.Plain);
@@ -97,6 +103,8 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
         int[] widths = [.. columns.Select(column => column.IsText
             ? Math.Max(NarrowestLabel, width - labelWidth - 2 * Gap)
             : Math.Max(column.Cells.Max(WidthOf), Narrowest(column.Heading, lines)))];
+
+        // A group's last column widens until the group's heading fits.
         foreach (Range group in Groups(columns))
             widths[group.End.Value - 1] += Math.Max(0, Narrowest(columns[group][0].Group, lines) - Span(widths[group]));
         return widths;
@@ -124,6 +132,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
 
     private static string Indent(KeyRow row) => row.IsPart || row.Group is not "" ? "  " : "";
 
+    /// <summary>The smallest width at which a heading takes at most so many lines.</summary>
     private int Narrowest(string heading, int lines)
     {
         if (heading.Length <= ShortHeading) return heading.Length;
@@ -132,7 +141,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
         return room;
     }
 
-    /// <summary>Breaks a heading after spaces, hyphens and plus signs, but not in a code or a short aside.</summary>
+    /// <summary>Breaks a heading after spaces, hyphens and plus signs, but not within square brackets or shortly before a closing parenthesis.</summary>
     private string[] Wrapped(string heading, int room)
     {
         if (!wordsOfHeadings.TryGetValue(heading, out string[]? words))

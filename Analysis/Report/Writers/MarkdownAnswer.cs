@@ -31,6 +31,7 @@ internal static class MarkdownAnswer
 
     private static string[] Flags(WinnerFlags winner)
     {
+        // The fence must be longer than any run of backticks inside it.
         string fence = new('`', 3 + winner.Lines.Count('`'));
         string release = winner.NeedsRelease
             ? "This set needs a flow-go release. Its results may not hold for its flags alone."
@@ -62,13 +63,14 @@ internal static class MarkdownAnswer
     private static string[] Table(string name, KeyTable? table)
     {
         if (table is null) return [];
-        string[][] rows = [.. table.Rows.Select((row, i) => (string[])
-            [row.IsPart ? $"… {row.Label}" : Within(row.Group, row.Label),
-                .. table.Columns.Select(column => column.Cells[i].Text)])];
+        string[][] rows = [.. table.Rows.Select((row, i) =>
+            (string[])[NameRow(row), .. table.Columns.Select(column => column.Cells[i].Text)])];
         string[] header = [table.Corner, .. table.Columns.Select(column => Within(column.Group, column.Heading))];
         string cells = rows is [] ? "" : Text(new SummaryTable("", header, rows, []));
         return [$"## {Escape(table.Heading(name))}", .. table.Blocks.SelectMany(Block), cells,
             List(table.Sentences.Concat(table.Notes))];
+
+        static string NameRow(KeyRow row) => row.IsPart ? $"… {row.Label}" : Within(row.Group, row.Label);
     }
 
     private static string Within(string group, string label) => group is "" ? label : $"{group}: {label}";
