@@ -7,15 +7,14 @@ namespace FlowSim.Analysis.Metrics;
 /// <param name="Share">As a share of the time in which it arose.</param>
 internal readonly record struct ScheduleGap(double Seconds, double Share);
 
-/// <summary>Finds the errors of the schedule that <see cref="ScheduleDrift"/> cannot: those of runs that are too short
-/// for it, and those from wrong clocks, which cruise control does not see.</summary>
-/// <remarks>Time that is lost in temporary disturbances does not count.</remarks>
+/// <summary>Finds the errors of the epoch's schedule that <see cref="ScheduleDrift"/> cannot: those of runs that are too short for it, and those from wrong clocks, which cruise control does not see.</summary>
+/// <remarks>The error is the seconds by which the chain is behind schedule. Each finalized block gives a <see cref="Reading"/> of it. The time between two readings is a <see cref="Step"/>, and the steps since a change of parameters add up to a <see cref="Stretch"/>. At the end, a persistent error becomes the <see cref="Gap"/>, without the time that was lost in temporary disturbances.</remarks>
 internal sealed class ScheduleWatch
 {
     /// <summary>Smaller errors come from the start of a run, or from a few timeouts.</summary>
     public const double MinSeconds = 20;
 
-    /// <summary>The share above which an error is a symptom.</summary>
+    /// <summary>A gap whose <see cref="ScheduleGap.Share"/> exceeds this is a symptom.</summary>
     public const double LargestShare = 0.1;
 
     private readonly RunSpec spec;
@@ -25,7 +24,7 @@ internal sealed class ScheduleWatch
     /// <summary>The share of time that is always lost because the shortest allowed view exceeds the target.</summary>
     private readonly double forcedShare;
 
-    /// <summary>The errors of the last period, and one before it.</summary>
+    /// <summary>The errors sampled during the last <see cref="LagWatch.Period"/>, and one sample before it.</summary>
     private readonly Queue<(SimTime At, double Error)> samples = new();
 
     /// <summary>The readings that wait until it is known whether their faults are temporary.</summary>
@@ -52,12 +51,12 @@ internal sealed class ScheduleWatch
     public ScheduleGap? Gap { get; private set; }
 
     /// <summary>The view duration below which the parameters allow none; 0 if they change during the run.</summary>
-    public static SimDuration ShortestView(RunSpec spec) => spec.Parameters.CruiseControl switch
+    public static SimDuration ShortestView(RunSpec spec)
     {
-        _ when !spec.HasOneSetting => SimDuration.Zero,
-        { Enabled: true } limits => limits.MinViewDuration,
-        var disabled => disabled.FallbackProposalDelay,
-    };
+        var cruiseControl = spec.Parameters.CruiseControl;
+        if (!spec.HasOneSetting) return SimDuration.Zero;
+        return cruiseControl.Enabled ? cruiseControl.MinViewDuration : cruiseControl.FallbackProposalDelay;
+    }
 
     /// <summary>Whether the committee's clocks were skewed enough, in the right direction, to explain an error.
     /// </summary>
@@ -66,6 +65,8 @@ internal sealed class ScheduleWatch
         NodeFault.Skew[] skews = [.. spec.NodeFaults.OfType<NodeFault.Skew>().Where(skew => skew.During.From < end)];
         // Clocks that are behind make the epoch late. Once they are right again, that was a temporary delay.
         if (error > 0) return -MeanOffset(skews.Where(skew => skew.During.LastsUntil(end))) >= MinSeconds / 2;
+
+        // An early epoch needs clocks that were ahead at any time.
         return skews.Select(skew => skew.During.From)
             .Any(at => MeanOffset(skews.Where(skew => skew.During.Contains(at))) >= MinSeconds / 2);
 
@@ -87,7 +88,8 @@ internal sealed class ScheduleWatch
     {
         while (pending.TryDequeue(out Reading next)) Take(next);
         Accumulate(Read(at));
-        if (spec.Upgrade is { Strategy.Spork: not null } || !Persists(at)) return;
+        bool isSpork = spec.Upgrade is { Strategy.Spork: not null };
+        if (isSpork || !Persists(at)) return;
         Gap = GapOver(latest, at) ?? GapOver(judged, at);
     }
 
@@ -105,6 +107,7 @@ internal sealed class ScheduleWatch
         if (block.ChangedAt > latest.From) latest = new Stretch(block.ChangedAt, block.View, last.Error);
         if (block.View >= latest.View + DriftPeriods.JudgedViews) judged = latest;
         if (block.At < nextSampleAt) return;
+
         nextSampleAt = block.At + LagWatch.Interval;
         if (samples.Count >= LagWatch.KeptSamples) samples.Dequeue();
         samples.Enqueue(last);
@@ -112,7 +115,8 @@ internal sealed class ScheduleWatch
 
     private void Accumulate(Reading now)
     {
-        double seconds = (now.At - last.At).TotalSeconds, loss = now.Error - last.Error - forcedShare * seconds;
+        double seconds = (now.At - last.At).TotalSeconds;
+        double loss = now.Error - last.Error - forcedShare * seconds;
         bool isTemporary = now.HasRestart || disturbances.HasFaultIn(last.At, now.At);
         settlingBlocksLeft = isTemporary ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settlingBlocksLeft - 1);
         bool isDisturbed = now.HasRestart || disturbances.HasSeriesIn(last.At, now.At);
@@ -122,15 +126,19 @@ internal sealed class ScheduleWatch
         last = (now.At, now.Error);
     }
 
+    /// <summary>Whether the error shrank too slowly over the last period to be made up soon.</summary>
     private bool Persists(SimTime end) =>
         samples.Where(sample => sample.At + LagWatch.Period <= end).ToArray() is [.., var before]
         && LagWatch.Persists(Math.Abs(last.Error), Math.Abs(before.Error), end - before.At);
 
+    /// <summary>The error that arose in a stretch, less the delay from temporary disturbances; null if it is small.</summary>
     private ScheduleGap? GapOver(Stretch stretch, SimTime end)
     {
         double error = stretch.WithoutInherited(last.Error), seconds = (end - stretch.From).TotalSeconds;
         bool isNormal = disturbances.Fill(stretch.DisturbedSeconds, seconds) && !disturbances.IsSingle;
-        if (error > 0 && !isNormal && !stretch.LosesTimeAnyway && !IsCausedByClocks(spec, error, end))
+        bool excusesDisturbances =
+            error > 0 && !isNormal && !stretch.LosesTimeAnyway && !IsCausedByClocks(spec, error, end);
+        if (excusesDisturbances)
         {
             error -= stretch.Delay;
             // A loss that the parameters force arises during a disturbance too.
@@ -150,8 +158,7 @@ internal sealed class ScheduleWatch
     /// <param name="Loss">The growth of the error in seconds, beyond what the parameters force.</param>
     private readonly record struct Step(double Seconds, bool IsDisturbed, bool IsExcused, double Loss);
 
-    /// <summary>The time since a start, split into excused and quiet seconds. <paramref name="inherited"/> is the error
-    /// at that start, in seconds.</summary>
+    /// <summary>The time since the run's start or a change of parameters, split into excused seconds (in or just after a disturbance) and quiet ones. <paramref name="inherited"/> is the error at its start, in seconds.</summary>
     private sealed class Stretch(SimTime from, ulong view, double inherited)
     {
         /// <summary>In less time, the error of one view would pass for a symptom's share.</summary>
@@ -164,6 +171,7 @@ internal sealed class ScheduleWatch
 
         public SimTime From => from;
 
+        /// <summary>The view in which it begins.</summary>
         public ulong View => view;
 
         public double DisturbedSeconds { get; private set; }
@@ -189,7 +197,8 @@ internal sealed class ScheduleWatch
                 (ExcusedSeconds, excusedLoss) = (ExcusedSeconds + step.Seconds, excusedLoss + step.Loss);
             else
                 (quietSeconds, quietLoss) = (quietSeconds + step.Seconds, quietLoss + step.Loss);
-            Delay = Math.Clamp(Delay + (step.IsExcused ? step.Loss : 0), 0, Math.Max(0, WithoutInherited(error)));
+            double maxDelay = Math.Max(0, WithoutInherited(error));
+            Delay = Math.Clamp(Delay + (step.IsExcused ? step.Loss : 0), 0, maxDelay);
         }
     }
 }

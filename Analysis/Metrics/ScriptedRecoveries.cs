@@ -29,9 +29,19 @@ internal sealed class ScriptedRecoveries(SimDuration alert) : IMeter
             sealing.Reach(payload.LastSeal.Height, entry.At);
     }
 
-    /// <summary>The stalls of sealing that the metric counts.</summary>
-    public Outage[] Repairs(SimTime end) => [.. sealing.Standstills(end)
-        .Where(stall => repairs.Exists(at => stall.From + alert <= at && !(stall.Until <= at)))];
+    /// <summary>The stalls of sealing in which an operator repaired a node after the alert.</summary>
+    public Outage[] Repairs(SimTime end) => [.. sealing.Standstills(end).Where(HasRepairAfterAlert)];
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result) => sheet.Put(Count, Repairs(end).Length);
+
+    private bool HasRepairAfterAlert(Outage stall)
+    {
+        foreach (SimTime repairedAt in repairs)
+        {
+            bool hadEnded = stall.Until <= repairedAt;
+            if (stall.From + alert <= repairedAt && !hadEnded) return true;
+        }
+
+        return false;
+    }
 }

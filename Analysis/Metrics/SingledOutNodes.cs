@@ -11,10 +11,7 @@ internal sealed class SingledOutNodes(RunSpec spec)
 {
     public static readonly Requirement Any = new(
         "a node that is offline, cut off, late or restored, or that joins or leaves",
-        spec => spec.NodeFaults.Any(fault => fault.Effect.KeepsAway) || spec.LinkFaults.Any(fault => fault.LosesAll)
-            || spec.Nodes.Any(node => node is { FirstEpoch: > 0 } or { LastEpoch: < int.MaxValue })
-            || spec.Protocol?.Governance.Any(act => act.Call is ContractCall.Emit { Event: ServiceEvent.EjectNode })
-                is true
+        spec => HasOfflineOrCutOffNode(spec) || ChangesMembers(spec)
             || (spec.Upgrade is { } upgrade && SinglesOutNodes(upgrade)));
 
     private readonly NodeFault[] faults = [.. spec.NodeFaults.Where(fault => fault.Effect.KeepsAway)];
@@ -46,32 +43,46 @@ internal sealed class SingledOutNodes(RunSpec spec)
     public (FateKind Kind, bool IsRandom)? Find(int node, Notice notice, SimTime at)
     {
         if (spec.Upgrade is not { } upgrade) return null;
-        RestartPlan? restarts = upgrade.Operators.Restarts?.Nodes.Contains(node) is true
-            ? upgrade.Operators.Restarts
-            : null;
+        RestartPlan? restarts = upgrade.Operators.Restarts;
+        if (restarts?.Nodes.Contains(node) is not true) restarts = null;
+        bool restartsAtRandom = restarts?.MeanUptime is not null;
+        bool hasRandomRestores = upgrade.Operators.Restores is not null;
         return notice switch
         {
-            Notice.Restored { Backup: not null } or Notice.Cloned when HasAct(act => act.ReplacesDisk && act.At <= at)
-                && (upgrade.Operators.Restores is null || notice is Notice.Cloned || HasAct(act => act.At == at)) =>
-                (FateKind.Restored, false),
-            Notice.Restored { Backup: not null } when upgrade.Operators.Restores is not null =>
-                (FateKind.Restored, true),
-            Notice.Ending when HasAct(act => act.Restarts && act.At == at) => (FateKind.Offline, false),
-            Notice.Ending { Cause: StopCause.Outage } => (FateKind.Offline, restarts?.MeanUptime is not null),
+            Notice.Restored { Backup: not null } or Notice.Cloned when IsPlannedRestore() =>
+                (FateKind.Restored, IsRandom: false),
+            Notice.Restored { Backup: not null } when hasRandomRestores => (FateKind.Restored, IsRandom: true),
+            Notice.Ending when HasAct(act => act.Restarts && act.At == at) => (FateKind.Offline, IsRandom: false),
+            Notice.Ending { Cause: StopCause.Outage } => (FateKind.Offline, restartsAtRandom),
             // Restarts of all nodes are background, like random crashes.
             Notice.Ending { Cause: StopCause.Crash } when restarts?.Nodes.Members.Length < spec.Nodes.Count =>
-                (FateKind.Offline, restarts.MeanUptime is not null),
-            Notice.Ending { Cause: StopCause.Outdated } when MayMissWave(upgrade, node) => (FateKind.Late, false),
+                (FateKind.Offline, restartsAtRandom),
+            Notice.Ending { Cause: StopCause.Outdated } when MayMissWave(upgrade, node) =>
+                (FateKind.Late, IsRandom: false),
             _ => null,
         };
 
+        // If restores also occur at random, only the time tells a planned one from those.
+        bool IsPlannedRestore() => HasAct(act => act.ReplacesDisk && act.At <= at)
+            && (!hasRandomRestores || notice is Notice.Cloned || HasAct(act => act.At == at));
+
         bool HasAct(Func<OperatorAct, bool> matches) => Acts.Any(act => act.Nodes.Contains(node) && matches(act));
     }
+
+    private static bool HasOfflineOrCutOffNode(RunSpec spec) =>
+        spec.NodeFaults.Any(fault => fault.Effect.KeepsAway) || spec.LinkFaults.Any(fault => fault.LosesAll);
+
+    /// <summary>Whether a node joins in a later epoch, leaves or is ejected.</summary>
+    private static bool ChangesMembers(RunSpec spec) =>
+        spec.Nodes.Any(node => node is { FirstEpoch: > 0 } or { LastEpoch: < int.MaxValue })
+        || spec.Protocol?.Governance.Any(act => act.Call is ContractCall.Emit { Event: ServiceEvent.EjectNode })
+            is true;
 
     private static bool SinglesOutNodes(UpgradeSpec upgrade) => upgrade.Acts.Any(act => act.Restarts)
         || upgrade is { Late: not null } or { Operators: { Restores: not null } or { Restarts: not null } }
         || upgrade.Rollouts.Any(rollout => rollout.NeverPerMillion > 0);
 
+    /// <summary>Whether the node is in a rollout that some nodes never follow.</summary>
     private static bool MayMissWave(UpgradeSpec upgrade, int node) => upgrade.Rollouts.Any(rollout =>
         rollout is { NeverPerMillion: > 0, Restarts: true } && rollout.Nodes.Contains(node));
 
@@ -79,7 +90,8 @@ internal sealed class SingledOutNodes(RunSpec spec)
     /// behind.</summary>
     private IEnumerable<(SimTime At, FateKind Kind)> Planned(int node)
     {
-        if (spec.Nodes[node].TwinOf is not null) yield break;
+        bool duplicatesAnotherNode = spec.Nodes[node].TwinOf is not null;
+        if (duplicatesAnotherNode) yield break;
         if (spec.Nodes[node].FirstEpoch > 0) yield return (SimTime.Zero, FateKind.Joining);
         if (spec.Upgrade?.Late?.Nodes.Contains(node) is true) yield return (SimTime.Zero, FateKind.Late);
         foreach (NodeFault fault in faults.Where(fault => fault.Nodes.Contains(node)))

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Splits the time to seal of the transactions that <see cref="TransactionTimes"/> counts into stages.
 /// </summary>
-/// <remarks>It forgets a block at its seal, or after <see cref="Kept"/>.</remarks>
+/// <remarks>A transaction's record notes the stages up to its guarantee, and a <see cref="BlockPath"/> notes those of its block. <see cref="Count"/> adds both to the sums when the record closes, and <see cref="Budget"/> averages them. A block is forgotten at its seal, or after <see cref="Kept"/>.</remarks>
 internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : IStageProbe
 {
     private readonly int maxApprovals = spec.AllRequiredApprovals.DefaultIfEmpty().Max();
@@ -16,9 +16,11 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
     private readonly Int128[] elapsed = new Int128[LatencyBudget.StageCount];
     private IdMap<BlockPath> blocks = new();
     private View newestFinal;
+    /// <summary>From when all blocks that are sealed so far could be sealed. A later block must wait for that.</summary>
     private SimTime sealableAt;
-    private long counted;
-    private long covered;
+
+    /// <summary>The transactions that the latencies include, and those of them that could be split into stages.</summary>
+    private long counted, covered;
 
     /// <summary>The longest time to seal that is still split into stages. This bounds the memory in a stall.</summary>
     public SimDuration Kept { get; init; } = TransactionAccount.LongestReport;
@@ -74,7 +76,7 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
     public void ChunkReached(SimTime at, NodeId verifier, ExecutionResult result, int chunk, ChunkStep step) =>
         PathOf(result)?.ChunkReached(at, verifier, result.Id, chunk, step);
 
-    /// <summary>The run's budget; null if no transaction counts.</summary>
+    /// <summary>The mean length of each stage, in microseconds; null if no transaction counts.</summary>
     public LatencyBudget? Budget()
     {
         if (counted == 0) return null;
@@ -125,7 +127,8 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
         foreach (Seal seal in payload.Seals.Items())
         {
             if (block.IsSporkRoot() || blocks.Find(seal.BlockId.Value) is not { } sealedPath) continue;
-            sealableAt = sealedPath.Sealed(seal, path, RulesFor(seal, sealedPath, block.Proposer.Index), sealableAt);
+            Sealing.SealingSpec rules = RulesFor(seal, sealedPath, block.Proposer.Index);
+            sealableAt = sealedPath.Sealed(seal, within: path, rules, earlier: sealableAt);
             account.UnsealedAt(seal.Height)?.StageEnds = sealedPath.Ends;
         }
 
@@ -149,7 +152,7 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
             ? Track(block, sibling.Built, sibling.Published)
             : Track(block, at, at);
 
-    /// <summary>Adds a closed record. A stage that ended before the previous one did takes no time.</summary>
+    /// <summary>Adds the stages of a transaction whose record has closed. A stage that ended before the previous one did takes no time.</summary>
     public void Count(TransactionRecord record)
     {
         if (!record.IsMeasured || !record.IsCounted) return;

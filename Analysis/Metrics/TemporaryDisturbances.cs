@@ -30,7 +30,7 @@ internal sealed class TemporaryDisturbances
 
     private Window[] temporary = [];
 
-    /// <summary>The temporary faults, and the last of their series if the run's end cuts it short.</summary>
+    /// <summary>The temporary faults, and any later fault that seems lasting only because the run's end cuts it short.</summary>
     private Window[] series = [];
 
     private SimTime firstRestart = SimTime.Never;
@@ -110,10 +110,9 @@ internal sealed class TemporaryDisturbances
         return false;
     }
 
-    /// <summary>Whether a temporary fault excuses some of a period.</summary>
     public bool HasFaultIn(SimTime from, SimTime until) => AnyOverlaps(temporary, from, until);
 
-    /// <summary>Whether a fault overlaps a period, so that it counts as disturbed in <see cref="Fill"/>.</summary>
+    /// <summary>Whether a fault of <see cref="series"/> overlaps a period, which then counts as disturbed in <see cref="Fill"/>.</summary>
     public bool HasSeriesIn(SimTime from, SimTime until) => AnyOverlaps(series, from, until);
 
     /// <summary>Whether a node is back from a stop before a time, in a network without random outages.</summary>
@@ -149,6 +148,8 @@ internal sealed class TemporaryDisturbances
         // A fault that the run's end cuts short still belongs to its series. Otherwise the series might seem too sparse
         // to be the normal state, and its other faults would be excused.
         series = [.. temporary, .. isLasting[true].Where(window => ContinuesSeries(window, end))];
+
+        // Faults that recur are the normal state if they cover half of the run. One or two must cover nearly all of it.
         int consecutiveFaults = series.DistinctBy(window => window.From)
             .Count(window => !Array.Exists(series, other => other.From < window.From && window.From < other.Until));
         normalShare = consecutiveFaults >= 3 ? 0.5 : 0.9;

@@ -10,12 +10,13 @@ internal readonly record struct SecondRange(int From, int Until)
 
     public Outage During => new(SimTime.FromSeconds(From), SimTime.FromSeconds(Until));
 
-    /// <summary>All two-minute windows up to a second. Only whole ones count, as a longer run has all of those too.
-    /// A shorter time is one window.</summary>
-    public static IEnumerable<SecondRange> ListWindows(int until, int first = 0) =>
-        until - first <= WindowLength ? [new(Math.Min(first, until), until)]
-            : Enumerable.Range(first, until - first - WindowLength + 1)
-                .Select(from => new SecondRange(from, from + WindowLength));
+    /// <summary>All two-minute windows between two seconds, one starting at each second. A window that the end cuts short does not count, so a longer run has the same windows and more. Less than two minutes are one window.</summary>
+    public static IEnumerable<SecondRange> ListWindows(int until, int first = 0)
+    {
+        if (until - first <= WindowLength) return [new(Math.Min(first, until), until)];
+        return Enumerable.Range(first, until - first - WindowLength + 1)
+            .Select(from => new SecondRange(from, from + WindowLength));
+    }
 
     public static int SecondOf(SimTime time) => (int)(time.Nanoseconds / SimDuration.NanosecondsPerSecond);
 }
@@ -41,13 +42,17 @@ internal sealed class TimedShares
     public (double Whole, double Part) Sum(SecondRange range)
     {
         cumulative ??= Accumulate();
-        var (before, upTo) = (cumulative[Math.Min(range.From, bySecond.Count)],
-            cumulative[Math.Min(range.Until, bySecond.Count)]);
+        var before = cumulative[Math.Min(range.From, bySecond.Count)];
+        var upTo = cumulative[Math.Min(range.Until, bySecond.Count)];
         return (upTo.Whole - before.Whole, upTo.Part - before.Part);
     }
 
-    /// <summary>Null if nothing arose in the range.</summary>
-    public double? ShareIn(SecondRange range) => Sum(range) is ( > 0 and var whole, var part) ? part / whole : null;
+    /// <summary>The part divided by the whole; null if nothing was counted in the range.</summary>
+    public double? ShareIn(SecondRange range)
+    {
+        (double whole, double part) = Sum(range);
+        return whole > 0 ? part / whole : null;
+    }
 
     /// <summary>The first range with the highest share; null if all are empty.</summary>
     public (SecondRange Range, double Share)? FindHighest(ReadOnlySpan<SecondRange> ranges)

@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Metrics;
 /// </param>
 internal sealed class TransactionAccount(ulong expiry)
 {
-    /// <summary>How long a copy or a status may take to reach a node.</summary>
+    /// <summary>How long a copy of a transaction, or a report of its status, may take to reach a node.</summary>
     public static readonly SimDuration InFlight = SimDuration.FromSeconds(10);
 
     /// <summary>How long a sealed transaction's record waits for its access node to report the seal.</summary>
@@ -26,9 +26,10 @@ internal sealed class TransactionAccount(ulong expiry)
     private ulong sealedHeight;
     private SimTime finalizedAt;
 
-    /// <summary>Gets each record once: when nothing can change it, or at the end of the run.</summary>
+    /// <summary>Raised once for each record: when nothing can change it, or at the end of the run.</summary>
     public event Action<TransactionRecord, SimTime>? Closed;
 
+    /// <summary>When each cluster lacked its quorum, which explains why a transaction expired.</summary>
     public ClusterQuorums? Quorums { private get; set; }
 
     public ulong FinalizedHeight { get; private set; }
@@ -84,11 +85,13 @@ internal sealed class TransactionAccount(ulong expiry)
     {
         if (record.Block is not null || record.IsSealed) return null;
         bool hasExpired = HasExpired(record);
-        bool isStillHeld = record.Copies is { End: null };
-        if (isStillHeld && !hasExpired) return null;
+        bool isStillInSomePool = record.Copies is { End: null };
+        if (isStillInSomePool && !hasExpired) return null;
         if (record.Refusal is { } refusal) return refusal;
         if (!record.IsCallOver) return record.IsGivenUp(now) ? LossReason.ClientGaveUp : null;
         if (record.Copies?.End is not { } end) return hasExpired ? WhyExpired(record) : null;
+
+        // No pool holds a copy any more. Whichever came first, the expiry or the loss of the last copy, is the reason.
         if (hasExpired) return HasExpired(record, end.Height) ? WhyExpired(record) : end.Reason;
 
         // A guarantee may still be queued at paused or overloaded consensus nodes. So it counts as not received only if
@@ -99,9 +102,12 @@ internal sealed class TransactionAccount(ulong expiry)
 
     public bool HasExpired(TransactionRecord record) => HasExpired(record, FinalizedHeight);
 
-    private LossReason WhyExpired(TransactionRecord record) =>
-        record is { Cluster: { } cluster, Copies.IsGuarantee: false, Transaction.ReferenceHeight: var reference }
-        && Quorums!.HeldUp(cluster, reference.Value) ? LossReason.LostClusterQuorum : LossReason.Expired;
+    private LossReason WhyExpired(TransactionRecord record)
+    {
+        bool wasStuckInCluster = record is { Cluster: { } cluster, Copies.IsGuarantee: false, Transaction: { } sent }
+            && Quorums!.HeldUp(cluster, sent.ReferenceHeight.Value);
+        return wasStuckInCluster ? LossReason.LostClusterQuorum : LossReason.Expired;
+    }
 
     private bool HasExpired(TransactionRecord record, ulong height) =>
         record.Transaction?.ReferenceHeight.Value + expiry < height;
@@ -122,6 +128,7 @@ internal sealed class TransactionAccount(ulong expiry)
         sweepThreshold = kept + kept / 2 + MinToSweep;
     }
 
+    /// <summary>Whether nothing can change a record any more, so that it can be closed.</summary>
     private bool IsSettled(TransactionRecord record, SimTime now)
     {
         if (!record.IsCounted) return false;

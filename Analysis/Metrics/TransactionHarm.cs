@@ -4,6 +4,7 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Counts the refused, lost, late and slow transactions of a whole run, by when they were submitted.</summary>
+/// <remarks>A transaction has <em>failed</em> if it was refused or lost, and is <em>harmed</em> if it failed or is late (see <see cref="IsLate"/>). It is <em>slow</em> if it did not fail, but took longer than <see cref="TransactionTimes.Horizon"/>, and <em>overdue</em> if it is slow and still unsealed.</remarks>
 internal sealed class TransactionHarm(TransactionAccount account)
 {
     public static readonly MetricDefinition Slow = new("tx-slow", "transactions",
@@ -13,7 +14,11 @@ internal sealed class TransactionHarm(TransactionAccount account)
     { IsHiddenIfUnmeasured = true, Label = "slow transactions", Needs = Requirement.Transactions };
 
     private readonly TimedShares harmedShares = new(), refused = new(), failed = new(), unfinished = new();
-    private long withOutcome, harmed, sealedLate, slow, overdue;
+    private long harmed, sealedLate, slow, overdue;
+
+    /// <summary>The number of transactions that are sealed or harmed.</summary>
+    private long withOutcome;
+
     private SimDuration longestWait;
 
     /// <summary>The longest time to seal in about the last 30 s in which any transaction was sealed.</summary>
@@ -47,20 +52,21 @@ internal sealed class TransactionHarm(TransactionAccount account)
         Fate fate = account.FateAt(record, now);
         SimDuration? sealedAfter = record.SealedAfter(now);
         SimDuration took = sealedAfter ?? now - record.At;
+        bool isSealed = sealedAfter is not null;
         bool hasFailed = fate is Fate.Refused or Fate.Lost;
-        bool isHarmed = hasFailed || IsLate(record.At, took, isSealed: sealedAfter is not null);
+        bool isHarmed = hasFailed || IsLate(record.At, took, isSealed);
         bool isSlow = !hasFailed && took > TransactionTimes.Horizon;
+        SimDuration unsealedLimit = isSealed ? TransactionTimes.Limit : TransactionTimes.Horizon;
 
         harmedShares.Count(record.At, isHarmed);
         failed.Count(record.At, hasFailed);
         refused.Count(record.At, record.Refusal is not null || fate is Fate.Refused);
-        unfinished.Count(record.At,
-            hasFailed || took > (sealedAfter is null ? TransactionTimes.Horizon : TransactionTimes.Limit));
-        if (isHarmed || sealedAfter is not null) withOutcome++;
+        unfinished.Count(record.At, hasFailed || took > unsealedLimit);
+        if (isHarmed || isSealed) withOutcome++;
         if (isHarmed) harmed++;
-        if (isHarmed && sealedAfter is not null) sealedLate++;
+        if (isHarmed && isSealed) sealedLate++;
         if (isSlow) slow++;
-        if (isSlow && sealedAfter is null) overdue++;
+        if (isSlow && !isSealed) overdue++;
         if (!hasFailed && took > longestWait) longestWait = took;
     }
 
@@ -72,6 +78,7 @@ internal sealed class TransactionHarm(TransactionAccount account)
     public LongestWaits? FindLongest() =>
         longestWait == SimDuration.Zero ? null : new(longestWait.TotalSeconds, overdue);
 
+    /// <summary>Whether a transaction took longer than <see cref="TransactionTimes.Limit"/>, not counting planned pauses.</summary>
     /// <remarks>The end of a run must not hide a stall. So a transaction that still waits is also late if it is 30 s
     /// behind those that were sealed last.</remarks>
     private bool IsLate(SimTime submitted, SimDuration took, bool isSealed)
@@ -79,6 +86,8 @@ internal sealed class TransactionHarm(TransactionAccount account)
         SimDuration allowed = TransactionTimes.Limit;
         if (!isSealed && slowestRecent is { Took: var usual })
             allowed = SimDuration.Min(allowed, usual + TransactionTimes.Horizon);
-        return took > allowed && took - (Excused?.Invoke(submitted, submitted + took) ?? SimDuration.Zero) > allowed;
+        if (took <= allowed) return false;
+        SimDuration paused = Excused?.Invoke(submitted, submitted + took) ?? SimDuration.Zero;
+        return took - paused > allowed;
     }
 }

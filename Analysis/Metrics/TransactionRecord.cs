@@ -21,10 +21,9 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
     /// <summary>Whether its client is the service account, which never gives up.</summary>
     public bool IsGovernance { get; set; }
 
-    /// <summary>Whether it was submitted after the warm-up.</summary>
     public bool IsMeasured { get; set; }
 
-    /// <summary>Whether the latencies include it by now.</summary>
+    /// <summary>Whether <see cref="TransactionTimes"/> has added it to the latency statistics yet.</summary>
     public bool IsCounted { get; set; }
 
     /// <summary>Why the client got an error; null if it got none.</summary>
@@ -33,17 +32,19 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
     /// <summary>Whether neither the client nor its access node will send it again.</summary>
     public bool IsCallOver { get; set; }
 
-    /// <summary>Its own copies, and later those of its guarantee; null before it has any.</summary>
+    /// <summary>The copies that nodes' pools hold of the transaction, or later of its collection's guarantee; null before any pool has one.</summary>
     public HeldCopies? Copies { get; set; }
 
-    /// <summary>The finalized block that has it.</summary>
+    /// <summary>The progress of the finalized block that includes it; null until there is one.</summary>
     public BlockMilestones? Block { get; set; }
 
+    /// <summary>When a collection node first took it.</summary>
     public SimTime? Ingested { get; set; }
 
     /// <summary>The cluster that is to collect it; null until a collection node takes it.</summary>
     public ClusterId? Cluster { get; set; }
 
+    /// <summary>When it last entered a cluster block, before its collection was guaranteed.</summary>
     public SimTime Collected { get; set; }
 
     public SimTime? Guaranteed { get; set; }
@@ -54,13 +55,14 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
 
     public SimDuration? Execution { get => field ?? LatencyIfRefused(Block?.Executed); private set; }
 
+    /// <summary>The time until its block is both finalized and executed.</summary>
     public SimDuration? SoftFinality { get => field ?? LatencyIfRefused(Block?.FinalizedAndExecuted); private set; }
 
     public SimDuration? Seal { get => field ?? LatencyIfRefused(Block?.Sealed); private set; }
 
     public bool IsSealed => Block?.Sealed is not null || Seal is not null;
 
-    /// <summary>The time to seal. The chain gives it if the access node is offline or behind.</summary>
+    /// <summary>The time to seal as the access node reported it, or as the chain shows it if that report is overdue because the node is offline or behind.</summary>
     public SimDuration? SealedAfter(SimTime now)
     {
         SimDuration? onChain = Block?.Sealed - at;
@@ -98,7 +100,7 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
     private SimDuration? LatencyIfRefused(SimTime? onChain) => Refusal is null ? null : onChain - at;
 }
 
-/// <summary>When the first node took each step with a block. Its transactions share this.</summary>
+/// <summary>When a block was first finalized, executed and sealed by any node. The records of its transactions share one instance.</summary>
 internal sealed class BlockMilestones
 {
     public SimTime? Finalized { get; set; }

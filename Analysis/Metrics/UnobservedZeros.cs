@@ -3,7 +3,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Censors each 0 of a halted run that no observation supports.</summary>
+/// <summary>Turns a halted run's exact 0 into a bound ("0 or worse") for the metrics that need finalized blocks. Otherwise a chain that has stopped would seem, for example, to be perfectly on schedule.</summary>
 internal static class UnobservedZeros
 {
     /// <summary>The metrics that observe nothing while no block is finalized. What they saw before stays exact.

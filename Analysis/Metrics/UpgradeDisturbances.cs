@@ -21,21 +21,20 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
     /// <summary>The outdated nodes that were still to get a release when the run ended.</summary>
     private readonly HashSet<int> awaited = [];
 
-    /// <summary>The steps of rollouts that were still to come then.</summary>
+    /// <summary>The steps of rollouts that were still to come when the run ended.</summary>
     private readonly List<(int Rollout, int Node)> openSteps = [];
 
     /// <summary>Whether a node has not run since its planned stop.</summary>
     public bool IsStopped(int node) => stops[node] is not null;
 
-    /// <summary>The disturbances of the ended run. A rollout with steps to come has no end, unless it is held for good.
-    /// </summary>
+    /// <summary>The disturbances of the ended run. A rollout with steps to come has no end, unless it waits for a node that is stuck for good.</summary>
     public IEnumerable<Disturbance> Conclude(RolloutHolds holds)
     {
         foreach ((int rollout, int node) in openSteps.Where(step => !holds.HasEnded(step.Rollout)))
         {
             Rollout plan = upgrade.Rollouts[rollout];
-            ExtendRollout(
-                plan.Image, node, rollouts.GetValueOrDefault((plan.Image, false))?.From ?? plan.From, SimTime.Never);
+            SimTime from = rollouts.GetValueOrDefault((plan.Image, IsOfConsensus: false))?.From ?? plan.From;
+            ExtendRollout(plan.Image, node, from, SimTime.Never);
         }
 
         return [.. rollouts.Values, .. restarts, .. StillStopped(holds)];
@@ -50,6 +49,7 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
                 onCut(at, AffectsConsensus(node));
                 break;
             case Notice.Installed when stops[node] is { } stop:
+                // An outdated node that gets an image is expected back.
                 stops[node] = stop with { Cause = StopCause.Plan };
                 break;
             case Notice.Runs runs:
@@ -68,9 +68,10 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         if (cause is StopCause.Fault or StopCause.Failure) return false;
         if (cause is StopCause.Outdated || upgrade.Acts.Any(act => act.At == at && act.Nodes.Contains(node)))
             return true;
+        // Without a mean uptime, nodes go offline once, as planned, instead of at random.
         if (cause is StopCause.Outage) return upgrade.Operators.Restarts is { MeanUptime: null };
         if (cause is StopCause.Crash) return false;
-        // A random restore stops a node as a rollout does.
+        // A random restore has the same stop cause as a rollout. So with restores, a rollout must be due for the node.
         return upgrade.Operators.Restores is null
             || upgrade.Rollouts.Any(rollout => rollout.From <= at && rollout.Nodes.Contains(node)
                 && rollout.Image > images[node]);
@@ -95,6 +96,7 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         if (action.Kind is ActionKind.RolloutStep) openSteps.Add((action.Entry, node));
     }
 
+    /// <summary>Adds a node's time offline to its image's rollout among all nodes and, for a consensus node, to the rollout among those.</summary>
     private void ExtendRollout(int image, int node, SimTime from, SimTime until)
     {
         foreach (bool isOfConsensus in (bool[])[false, AffectsConsensus(node)])
@@ -111,10 +113,10 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         for (int node = 0; node < stops.Length; node++)
         {
             if (stops[node] is not var (at, cause)) continue;
-            yield return cause is StopCause.Outdated && !awaited.Contains(node)
-                ? new Disturbance(DisturbanceKind.Activation, at, at, AffectsConsensus(node))
-                : new Disturbance(
-                    DisturbanceKind.Restart, at, holds.NeverReturns(node) ? at : SimTime.Never, AffectsConsensus(node));
+            bool isAbandoned = cause is StopCause.Outdated && !awaited.Contains(node);
+            DisturbanceKind kind = isAbandoned ? DisturbanceKind.Activation : DisturbanceKind.Restart;
+            SimTime until = isAbandoned || holds.NeverReturns(node) ? at : SimTime.Never;
+            yield return new Disturbance(kind, at, until, AffectsConsensus(node));
         }
     }
 }

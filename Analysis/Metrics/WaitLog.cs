@@ -3,8 +3,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Files a run's latencies by when their waits began, so that they can be assigned to the periods before,
-/// during and after a disturbance once the run has ended.</summary>
+/// <summary>Groups a run's latencies (waits) by when they began, so that they can be assigned to the periods before, during and after a disturbance once the run has ended. It also feeds the curves of latency over time, and the two-minute windows.</summary>
 /// <remarks>A cut is a moment at which a disturbance begins or ends. The time between two cuts lies in one period, so
 /// one slice holds it. The time since the last cut has finer slices, as the recovery may end anywhere in it. They widen
 /// with their distance from the cut, so that a year has fewer than 300.</remarks>
@@ -12,10 +11,12 @@ internal sealed class WaitLog
 {
     public static readonly int Kinds = Enum.GetValues<LatencyKind>().Length;
 
-    /// <summary>A slice takes at most this part of the time since the last cut, but at least a second.</summary>
+    /// <summary>A slice is as wide as the time since the last cut divided by this, but at least a second.</summary>
     private const int SlicesPerSpan = 16;
 
     private static readonly SimDuration Narrowest = SimDuration.FromSeconds(1);
+
+    /// <summary>Distributions hold ranges of lengths, so a single wait is added as a range of this width.</summary>
     private static readonly SimDuration Resolution = SimDuration.FromMilliseconds(1);
 
     private readonly CurveRecorder?[] curves = new CurveRecorder?[Kinds];
@@ -37,7 +38,7 @@ internal sealed class WaitLog
         mayBeDisturbed = mayGetMore || plannedCuts.Count > 0;
     }
 
-    /// <summary>When the warm-up ends. It shortens only the time before the first cut.</summary>
+    /// <summary>When the warm-up ends. Earlier waits are left out of <see cref="Before"/>, but not of the slices after a cut.</summary>
     public SimTime WarmedUp { get; set; } = SimTime.Never;
 
     public WaitSlice Before { get; } = new(SimTime.Zero);
@@ -58,8 +59,9 @@ internal sealed class WaitLog
         BeginSlice(now);
     }
 
-    /// <param name="isOpen">Whether the wait goes on, so that its time is a lower bound.</param>
-    /// <param name="count">For a transaction's wait, how it counts among the endless ones.</param>
+    /// <summary>Adds one wait.</summary>
+    /// <param name="isOpen">Whether the wait has not ended, so that its length is a lower bound.</param>
+    /// <param name="count">For a transaction's wait, a total of 1, and whether it was refused or lost.</param>
     public void Add(LatencyKind kind, SimTime began, SimDuration took, bool isOpen = false, EndlessWaits? count = null)
     {
         CurveOf(kind).Add(began, took, isOpen);
@@ -70,7 +72,7 @@ internal sealed class WaitLog
         if (count is { } waits) slice.Endless[(int)kind] = slice.Endless[(int)kind].Plus(waits);
     }
 
-    /// <summary>Adds the waits that begin evenly over some time, and end together.</summary>
+    /// <summary>Adds the waits of a steady stream of arrivals between two times, which all end together.</summary>
     public void AddEvenly(LatencyKind kind, SimTime from, SimTime until, SimTime served, bool isOpen)
     {
         CurveOf(kind).AddEvenly(from, until, served, isOpen);
@@ -96,6 +98,7 @@ internal sealed class WaitLog
         SimTime affectedFrom = ended > firstCut ? firstCut - TransactionTimes.Horizon : firstCut;
         if (began < affectedFrom)
             return began < WarmedUp ? (null, SimTime.Min(WarmedUp, affectedFrom)) : (Before, affectedFrom);
+
         began = SimTime.Max(began, firstCut);
         ApplyPlannedCuts(began);
         while (NextSliceStart <= began) slices.Add(new WaitSlice(NextSliceStart));
@@ -120,6 +123,7 @@ internal sealed class WaitLog
         while (plannedCuts.TryPeek(out SimTime cut) && cut <= time) BeginSlice(plannedCuts.Dequeue());
     }
 
+    /// <summary>Merges the fine slices since the previous cut into one, and begins a slice at the new cut.</summary>
     private void BeginSlice(SimTime cut)
     {
         if (slices.Count > 0 && slices[lastCutIndex].From == cut) return;
@@ -141,10 +145,10 @@ internal sealed class WaitSlice(SimTime from)
 
     public SimTime From => from;
 
-    /// <summary>By <see cref="LatencyKind"/>.</summary>
+    /// <summary>The waits of refused and lost transactions, indexed by <see cref="LatencyKind"/>.</summary>
     public EndlessWaits[] Endless { get; } = new EndlessWaits[WaitLog.Kinds];
 
-    /// <summary>Null if no such wait began here.</summary>
+    /// <summary>The distribution of one kind of wait; null if none began in this slice.</summary>
     public WaitingTimes? this[LatencyKind kind] => waits[(int)kind];
 
     public void Add(LatencyKind kind, SimDuration shortest, SimDuration longest, bool isOpen)

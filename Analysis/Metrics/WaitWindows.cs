@@ -4,8 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Keeps one kind of wait by the second in which it began, to find the window with the highest quantile.
-/// </summary>
+/// <summary>Keeps one kind of wait (latency) by the second in which it began, to find the window with the highest quantile. An <em>open</em> wait has not ended, and an <em>endless</em> one never will, as its transaction was refused or lost.</summary>
 internal sealed class WaitWindows
 {
     private const double MillisecondsPerSecond = 1000;
@@ -17,7 +16,7 @@ internal sealed class WaitWindows
     public int Until { get; private set; }
 
     /// <summary>Adds waits that began in one second, and whose lengths are spread evenly over a range.</summary>
-    /// <param name="count">For a transaction's wait, how it counts among the endless ones.</param>
+    /// <param name="count">For a transaction's wait, whether it was refused or lost.</param>
     public void Add(SimTime began, SimDuration shortest, SimDuration longest, bool isOpen, EndlessWaits count = default)
     {
         int second = SecondRange.SecondOf(began);
@@ -28,7 +27,7 @@ internal sealed class WaitWindows
         hasEndless |= count.Refused + count.Lost > 0;
     }
 
-    /// <summary>Adds the waits that begin evenly over some time, and end together.</summary>
+    /// <summary>Adds the waits of a steady stream of arrivals between two times, which all end together.</summary>
     public void AddEvenly(SimTime from, SimTime until, SimTime served, bool isOpen)
     {
         while (from < until)
@@ -52,11 +51,13 @@ internal sealed class WaitWindows
         }
 
         if (highest is not { } found || !hasOpen) return highest;
-        bool mayRise = ShareBeyond(found.Value, includesOpen: true).FindHighest(windows)?.Share > 1 - level + 1e-9;
-        return mayRise ? found with { Censoring = CensoringKind.AtLeast } : found;
+        // The quantile is only a lower bound if the open waits could still push some window above it.
+        const double Rounding = 1e-9;
+        double? largestShare = ShareBeyond(found.Value, includesOpen: true).FindHighest(windows)?.Share;
+        return largestShare > 1 - level + Rounding ? found with { Censoring = CensoringKind.AtLeast } : found;
     }
 
-    /// <summary>The waits that are longer than some seconds, as a part of all.</summary>
+    /// <summary>For each second, the share of its waits that are longer than a limit.</summary>
     public TimedShares ShareBeyond(double seconds, bool includesOpen = false)
     {
         TimedShares shares = new();
@@ -64,8 +65,8 @@ internal sealed class WaitWindows
         foreach (ref readonly WaitRange range in CollectionsMarshal.AsSpan(waits))
         {
             double weight = range.Longest - range.Shortest;
-            shares.Add(range.Second, weight,
-                includesOpen && range.IsOpen ? weight : Math.Clamp(range.Longest - limit, 0, weight));
+            double longer = includesOpen && range.IsOpen ? weight : Math.Clamp(range.Longest - limit, 0, weight);
+            shares.Add(range.Second, whole: weight, part: longer);
         }
 
         return shares;

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Measures a disturbed run in windows of two minutes: its worst, and its last.</summary>
+/// <summary>Adds to a disturbed run's periods the metrics of its worst two-minute window, and the shares after its recovery. A run that never recovers (settles) gets the metrics of its last window instead of the latter.</summary>
 /// <param name="transactions">Null without clients.</param>
 internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog log, TransactionHarm? transactions)
 {
@@ -12,10 +12,8 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
     /// <summary>The second at which the windows begin. If the first disturbance changes parameters or rules, that may
     /// be an improvement, so the time before it does not count. Otherwise all of the run counts, so that a harmless
     /// fault cannot hide an earlier random outage.</summary>
-    private readonly int firstSecond = periods.Disturbances[0] is
-    { IsTemporary: false, Kind: DisturbanceKind.LiveChange or DisturbanceKind.Activation, From: var from }
-        ? SecondRange.SecondOf(from)
-        : 0;
+    private readonly int firstSecond =
+        ChangesParametersOrRules(periods.Disturbances[0]) ? SecondRange.SecondOf(periods.Disturbances[0].From) : 0;
 
     /// <summary>The end of the recovery; null if the run does not settle.</summary>
     private readonly SimTime? settledAt = periods.Settling is Settling.Settled ? periods.AfterFrom : null;
@@ -38,12 +36,19 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
             : [.. MeasureLatencies(Period.After, ListLast), .. MeasureShares(ListLast)],
     };
 
-    private SecondRange[] ListLast(int until) =>
-        [new(Math.Min(until, Math.Max(firstSecond, until - SecondRange.WindowLength)), until)];
+    private static bool ChangesParametersOrRules(Disturbance disturbance) =>
+        disturbance is { IsTemporary: false, Kind: DisturbanceKind.LiveChange or DisturbanceKind.Activation };
+
+    private SecondRange[] ListLast(int until)
+    {
+        int from = Math.Max(firstSecond, until - SecondRange.WindowLength);
+        return [new(Math.Min(until, from), until)];
+    }
 
     private SecondRange[] ListAfter(int until) =>
         periods.AfterFrom is { } from ? [new(SecondRange.SecondOf(from), until)] : [];
 
+    /// <summary>The windows that begin before the end of the recovery.</summary>
     private SecondRange[] ListDisturbed(int until)
     {
         if (disturbedByEnd.TryGetValue(until, out SecondRange[]? known)) return known;
@@ -51,19 +56,21 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
             .TakeWhile(window => settledAt is null || window.During.From < settledAt)];
     }
 
-    /// <param name="listWindows">The windows among which the highest counts, given the last measured second.</param>
+    /// <summary>Each latency quantile of a period, in the window where it is highest.</summary>
+    /// <param name="listWindows">Lists the candidate windows, given the last measured second.</param>
     private IEnumerable<MetricValue> MeasureLatencies(Period period, Func<int, SecondRange[]> listWindows)
     {
         foreach (PeriodMetric quantile in PeriodMetrics.Quantiles.Where(quantile => quantile.Period == period))
         {
             WaitWindows waits = log.WindowsOf(quantile.Kind);
             if (waits.FindHighest(quantile.Level, listWindows(waits.Until)) is not { } value) continue;
-            // A halted chain has no blocks to time.
-            yield return quantile.ValueOf(run.Halted is null
-                ? value : value with { Censoring = CensoringKind.AtLeast });
+            // A halted chain has no blocks to time, so its latencies are lower bounds.
+            if (run.Halted is not null) value = value with { Censoring = CensoringKind.AtLeast };
+            yield return quantile.ValueOf(value);
         }
     }
 
+    /// <summary>The shares of long waits, and of refused, lost and unsealed transactions, named as values of <see cref="Period.After"/>.</summary>
     private MetricValue[] MeasureShares(Func<int, SecondRange[]> listWindows) =>
     [
         .. MeasureLongWaits(Period.After, listWindows),
@@ -78,9 +85,8 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
         return Describe(ArrivalObserver.LongWaits, period, beyond.FindHighest(listWindows(waits.Until))?.Share);
     }
 
-    /// <summary>The worst shares of refused, lost and unfinished transactions. Any loss is abnormal, so all windows
-    /// count, as they do for the symptom. So does the whole run's share, as it leaves out the youngest transactions,
-    /// which dilute the only window of a short run.</summary>
+    /// <summary>The worst shares of refused, lost and unsealed transactions.</summary>
+    /// <remarks>Any loss is abnormal, so all windows count, not only the disturbed ones. The whole run's share is a candidate too: it leaves out the youngest transactions, which dilute the only window of a short run.</remarks>
     private IEnumerable<MetricValue> MeasureWorstLosses()
     {
         SecondRange[] windows = [.. SecondRange.ListWindows(EndSecond)];
@@ -88,7 +94,7 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
             Math.Max(share.Counts.FindHighest(windows)?.Share ?? 0, run[share.Metric.Name] ?? 0)));
     }
 
-    /// <summary>A share in a period is a lower bound if that of the whole run is one.</summary>
+    /// <summary>A period's share as one metric value, censored like the whole run's; empty if either is missing.</summary>
     private MetricValue[] Describe(MetricDefinition metric, Period period, double? share) =>
         share is { } value && run.Find(metric.Name) is { } whole
             ? [new MetricValue(PeriodMetrics.In(metric.Name, period).Name, value, whole.Censoring)]

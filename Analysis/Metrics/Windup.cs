@@ -2,7 +2,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Finds when the controllers agree again after a disturbance.</summary>
+/// <summary>Finds when the nodes' cruise controls agree again after a disturbance has wound up some of their integrators.</summary>
 /// <remarks>A node that returns takes the age of the blocks that it missed for an error, and integrates that. It then
 /// leads too short views and the others too long ones, while their mean stays on schedule. The gap between the
 /// integrators leaks away by 1/N_itg per block, whatever else happens.</remarks>
@@ -17,6 +17,7 @@ internal sealed class Windup(SimTime start)
     /// <summary>The weight of the newest block in the usual range of the errors.</summary>
     private const double Smoothing = 0.1;
 
+    /// <summary>The gap between the highest and lowest integral that the disturbance has left; 0 once it is negligible.</summary>
     private double windupGap;
     private double? errorRange;
     private double lastWoundUp = start.TotalSeconds;
@@ -27,7 +28,7 @@ internal sealed class Windup(SimTime start)
     /// <summary>The time in seconds from which the controllers agree; null if they do not yet.</summary>
     public double? OverAt => windupGap == 0 ? lastWoundUp : null;
 
-    /// <summary>Adds an observation that the slot has already counted.</summary>
+    /// <summary>Widens a view's range of integrals by one controller's. The slot's <c>Observations</c> must already count that controller.</summary>
     public static void Observed(ref ViewSlot slot, double integral, CruiseControlConfig config)
     {
         bool isFirst = slot.Observations == 1;
@@ -44,7 +45,7 @@ internal sealed class Windup(SimTime start)
             && slot.Ki * integralRange > Negligible;
     }
 
-    /// <inheritdoc cref="Recovery.Take"/>
+    /// <summary>Adds a completed view; views arrive in ascending order.</summary>
     public void Take(in ViewSlot slot)
     {
         if (slot.Observations == 0) return;
@@ -53,7 +54,8 @@ internal sealed class Windup(SimTime start)
         // Network delays alone keep the integrators up to this far apart.
         double usual = slot.IntegratorSamples * errorRange.Value;
         windupGap -= windupGap / slot.IntegratorSamples;
-        if (blocks++ < ReturnBlocks && integralRange > 2 * usual) windupGap = Math.Max(windupGap, integralRange);
+        bool mayNodesStillReturn = blocks++ < ReturnBlocks;
+        if (mayNodesStillReturn && integralRange > 2 * usual) windupGap = Math.Max(windupGap, integralRange);
         if (windupGap <= usual / 2 || slot.Ki * windupGap <= Negligible) windupGap = 0;
         else lastWoundUp = slot.TrueObservedAt;
     }

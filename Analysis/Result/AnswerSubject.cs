@@ -28,12 +28,16 @@ internal enum AnswerSubject : byte
     /// <summary>How a slower release changes performance, if no node diverged and no run halted.</summary>
     Impact,
 
+    /// <summary>The risk of a rare cause of divergence, estimated from a stratified sample.</summary>
     RareCause,
 
+    /// <summary>Which orders of a node's upgrade events make it diverge.</summary>
     Orderings,
 
+    /// <summary>The outcome in each cell of a map of two inputs.</summary>
     Map,
 
+    /// <summary>The result of the command <c>tune</c>. The next two also belong to the commands of their names.</summary>
     Tune,
 
     Sensitivity,

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Gives a result its subject: that of its kind of study, or else the one that was planned.</summary>
+/// <summary>Decides what a result's answer is about. A special kind of study has its own subject. An upgrade keeps the subject that the planner expected, unless its runs show more harm or less.</summary>
 internal static class AnswerSubjects
 {
     public static AnswerSubject Classify(ScenarioResult result) => result switch
@@ -25,19 +25,18 @@ internal static class AnswerSubjects
         /// <summary>Whether its sets are the cells of a map or grid, which are not compared with each other.</summary>
         public bool HasCells => result.PlannedSubject is AnswerSubject.Map or AnswerSubject.Scores;
 
-        /// <summary>Whether it is of <c>tune</c>, even if too few runs have a result for any advice.</summary>
+        /// <summary>Whether it comes from <c>flowsim tune</c>, even if too few runs have a result for any advice.</summary>
         public bool IsSearch => result is { Tune: not null } or { PlannedSubject: AnswerSubject.Tune };
 
         /// <summary>Whether it has the file's own sets and nothing else: no cells, search or model variants.</summary>
         public bool HasOnlySets => result is { HasCells: false, IsSearch: false, Sensitivity: null, Robustness: null };
 
-        /// <summary>Whether the file asks for a verdict. Without one, the outcomes are its Answer.</summary>
+        /// <summary>Whether the scenario file asks for a verdict. Otherwise the Answer only tells what happened.</summary>
         public bool AsksVerdict => result.JudgesMetrics || !LatencySubject.DescribesSets(result)
-            || result is { Scoreboard.Count: > 0 } or { RuleRollouts: not null } or { Subject: AnswerSubject.Impact };
+            || result.Scoreboard.Count > 0 || result.RuleRollouts is not null || result.Subject is AnswerSubject.Impact;
 
-        /// <summary>Whether the file names what to judge its sets by: a metric, a limit, or a risk to estimate.
-        /// </summary>
-        public bool JudgesMetrics => result is not { HaltRisk: null, Downtime: null }
+        /// <summary>Whether the file names what to judge its sets by: a metric, a limit, or a risk to estimate.</summary>
+        public bool JudgesMetrics => result.HaltRisk is not null || result.Downtime is not null
             || (result.NamesMetric && result.Subject is not AnswerSubject.Liveness && !result.IsStory);
 
         /// <summary>Whether it is one run of an upgrade, and asks only what happens in it.</summary>
@@ -61,13 +60,14 @@ internal static class AnswerSubjects
 
     private static AnswerSubject OfUpgrade(ScenarioResult result, DivergenceResult rates)
     {
-        // A caller's own result has no plan.
+        // A result that a library caller has built has no planned subject.
         bool namesMetric = result is { PrimaryMetrics.Count: > 0, Arms.Count: 0 };
         AnswerSubject planned = result.PlannedSubject ?? (namesMetric ? AnswerSubject.Metrics : AnswerSubject.Risk);
+        bool comparesSets = result.Decision is not null || result.Curve is not null;
         return planned switch
         {
-            AnswerSubject.Risk when result is not { Decision: null, Curve: null }
-                && result.RankingMetrics.Any(RunPeriods.Has) => planned,
+            // Sets that are ranked by the periods of a disturbance keep that verdict.
+            AnswerSubject.Risk when comparesSets && result.RankingMetrics.Any(RunPeriods.Has) => planned,
             AnswerSubject.Risk or AnswerSubject.Price when HasOnlyImpact(rates) => AnswerSubject.Impact,
             AnswerSubject.Rollout when rates.Arms.Any(Diverged) => AnswerSubject.Risk,
             // Whole runs mix the times before and after a rollout, which the impact of the release tells apart.
@@ -79,8 +79,7 @@ internal static class AnswerSubjects
 
     private static bool Diverged(DivergenceArm arm) => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow > 0;
 
-    /// <summary>Whether the runs confirm the plan's zero. No plan rules out a halt, by which a study ranks its arms.
-    /// </summary>
+    /// <summary>Whether no execution node of an arm can diverge by construction, and no run diverged, forked or was harmed. The runs must confirm it, as no plan can rule out a halt.</summary>
     private static bool HasNoRisk(DivergenceArm arm) => !Diverged(arm) && arm.RunsHarmed + arm.ForkedRuns == 0
         && arm.Find(Role.Execution)?.ByConstruction is not null;
 }

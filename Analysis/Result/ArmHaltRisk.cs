@@ -5,14 +5,14 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>One set's halt risk under one condition.</summary>
+/// <summary>One set's halt risk under one condition. It is estimated from each run's count of <em>critical chunks</em>, which would halt the chain if the release changed their result. So it holds for any <em>share</em> of changed chunks.</summary>
 /// <param name="Halts">The runs that halted at the scenario's own share; if weighted, those of the base case.</param>
 public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
 {
-    /// <summary>The condition of the mean over the conditions that have a chance.</summary>
+    /// <summary>The <see cref="Condition"/> of the arm that averages the conditions, each weighted by its chance.</summary>
     internal const string ByChance = "weighted by chance";
 
-    /// <summary>What the estimate does not cover, so that direct runs give the risk; null if it applies.</summary>
+    /// <summary>Why critical chunks cannot give the risk, so that it is only the share of halted runs; null if they can.</summary>
     public string? DirectBecause { get; init; }
 
     /// <summary>The mean number of critical chunks.</summary>
@@ -49,7 +49,7 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
             IntervalEstimate.Of(SetEstimate.Of(set, metric).Estimate, metric);
     }
 
-    /// <summary>This base case and the set's conditions, weighted; null unless all have an estimate.</summary>
+    /// <summary>Averages this arm, a set's base case, with the set's conditions by their chances; null unless all have an estimate.</summary>
     internal ArmHaltRisk? Weighted(SetSample set)
     {
         RiskBasis.Weighted[] seeds = [.. set.Runs.Select(HaltEstimator.WeightedOf).OfType<RiskBasis.Weighted>()];
@@ -68,8 +68,8 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
     internal static ArmHaltRisk Of(SetSample set, VariantComparison variant)
     {
         int halted = set.Runs.Count(run => run[WindowMetrics.Halted.Name] > 0);
-        ArmHaltRisk arm = new(set.Name, variant.Name,
-            new RateResult(halted, set.Runs.Count, IntervalEstimate.OfShare(Proportion.Exact(halted, set.Runs.Count))));
+        IntervalEstimate? haltedShare = IntervalEstimate.OfShare(Proportion.Exact(halted, set.Runs.Count));
+        ArmHaltRisk arm = new(set.Name, variant.Name, new RateResult(halted, set.Runs.Count, haltedShare));
         if (set.Runs.FirstOrDefault(run => run.Risk is not RiskBasis.Counted) is { } direct)
             return arm with { DirectBecause = (direct.Risk as RiskBasis.Direct)?.Reason ?? "forks" };
         RiskBasis.Counted[] runs = [.. set.Runs.Select(run => (RiskBasis.Counted)run.Risk!)];
@@ -90,9 +90,9 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
             IReadOnlyList<Pair> pairs = set.Pairs(other, Metrics.CriticalChunks.Count.Name);
             int fewer = pairs.Count(pair => pair.This.Value < pair.Other.Value);
             // The sign test's e-value must pass Bonferroni's threshold for all pairs of arms.
+            double armPairs = all.Length * (all.Length - 1) / 2.0;
             return 2 * fewer > pairs.Count
-                && SequentialTest.OfSigns(pairs.Count,
-                    fewer) * EquivalenceTest.Alpha >= all.Length * (all.Length - 1) / 2.0;
+                && SequentialTest.OfSigns(pairs.Count, fewer) * EquivalenceTest.Alpha >= armPairs;
         }
     }
 }

@@ -28,6 +28,7 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
 
     public double? Max => Check.Bound.Limit.Max;
 
+    /// <summary>The set whose value is subtracted first, paired by seed; null if the bound is on the set's own value.</summary>
     public string? Than => Check.Bound.Than;
 
     public bool IsRelative => Check.Bound.IsRelative;
@@ -38,6 +39,7 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
 
     public BoundVerdict Verdict => Check.Verdict;
 
+    /// <summary>Why the verdict is unknown.</summary>
     public UnknownCause? Cause => Check.Cause;
 
     /// <summary>The worst run's value or the statistic, whichever was judged; null if there is none.</summary>
@@ -48,7 +50,7 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     /// <summary>The number of runs or pairs.</summary>
     public int Runs => Check.Runs.Count;
 
-    /// <summary>The same for all sets and conditions of an entry. With any, the verdict is unknown.</summary>
+    /// <summary>The warnings about the bound itself, whatever its set and condition. Any makes the verdict unknown.</summary>
     public IReadOnlyList<BoundWarning> Warnings => Check.Bound.Warnings;
 
     internal SetCheck Check { get; init; } = null!;
@@ -63,11 +65,17 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     {
         get
         {
+            // A set that overrides the condition does not test it.
             if (Check.IsCancelled) return null;
-            if (!AppliesToEachRun) return Check.Estimate is { } estimate
-                ? new CensoredValue(estimate.Value, estimate.Censoring) : (CensoredValue?)null;
-            // An unknown run may be the worst.
-            return Verdict is BoundVerdict.Unknown && Check.Bound.Limit.IsMet(Check.Worst) ? null : Check.Worst;
+            if (AppliesToEachRun)
+            {
+                // A run whose value is unknown may be the worst.
+                bool isWorstUnknown = Verdict is BoundVerdict.Unknown && Check.Bound.Limit.IsMet(Check.Worst);
+                return isWorstUnknown ? null : Check.Worst;
+            }
+
+            if (Check.Estimate is not { } estimate) return null;
+            return new CensoredValue(estimate.Value, estimate.Censoring);
         }
     }
 

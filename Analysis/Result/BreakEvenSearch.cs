@@ -19,8 +19,12 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetSample[] sets, Do
     /// </summary>
     public static readonly double Margin = WindowMetrics.Downtime.Criterion.Margin.InUnit(0) ?? 0;
 
+    private const int BaseCase = 0;
+
     private readonly double written = terms.Chances[condition].Chance;
-    private readonly double max = terms.Chances[condition].Chance + terms.Chances[0].Chance;
+
+    /// <summary>The condition's probability can grow only at the expense of the base case's.</summary>
+    private readonly double max = terms.Chances[condition].Chance + terms.Chances[BaseCase].Chance;
 
     /// <summary>The nearest break-even points below and above the scenario's probability.</summary>
     public IEnumerable<BreakEven> All()
@@ -32,8 +36,9 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetSample[] sets, Do
             if (rivals.Length == 0) continue;
             int next = rivals.MinBy(arm => Math.Abs(Crossing(arm) - written));
             (int below, int above) = end > written ? (leader, next) : (next, leader);
+            bool isConfirmed = IsAhead(below, above, chance: 0) && IsAhead(above, below, max);
             yield return new BreakEven(terms.Chances[condition].Condition, Crossing(next), terms.Arms[below].Set,
-                terms.Arms[above].Set, ranking.IsInFlowGo, IsAhead(below, above, 0) && IsAhead(above, below, max));
+                terms.Arms[above].Set, ranking.IsInFlowGo, isConfirmed);
 
             double Crossing(int arm) =>
                 written + (end - written) * Lead(arm, written) / (Lead(arm, written) - Lead(arm, end));
@@ -44,16 +49,25 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetSample[] sets, Do
 
     private double Mean(int arm, double chance) => Weighted(i => terms.Arms[arm].MeanSeconds[i], chance);
 
-    private double Weighted(Func<int, double> seconds, double chance) => terms.Chances.Select((conditionChance, i) =>
-        (i == 0 ? max - chance : i == condition ? chance : conditionChance.Chance) * seconds(i)).Sum();
+    /// <summary>The sum of each condition's seconds times its probability, if the varied one has a given chance.</summary>
+    private double Weighted(Func<int, double> seconds, double chance)
+    {
+        return Enumerable.Range(0, terms.Chances.Count).Select(i => ChanceOf(i) * seconds(i)).Sum();
+
+        double ChanceOf(int i)
+        {
+            if (i == BaseCase) return max - chance;
+            return i == condition ? chance : terms.Chances[i].Chance;
+        }
+    }
 
     /// <summary>Whether an arm has significantly less downtime than another, at a given probability.</summary>
     private bool IsAhead(int arm, int other, double chance)
     {
         double Downtime(Measurement run) => Weighted(i => ArmDowntime.SecondsOf(run, i), chance);
-        return CensoredMean.High(
-            sets[arm].Runs.Join(sets[other].Runs, run => run.Key.Seed, run => run.Key.Seed,
-                (a, b) => Downtime(a) - Downtime(b)),
-            OutageLength.Ceiling([.. sets[arm].Runs.Select(Downtime)], terms.UnseenOutageSeconds)) < 0;
+        IEnumerable<double> differences = sets[arm].Runs.Join(sets[other].Runs, run => run.Key.Seed,
+            run => run.Key.Seed, (run, otherRun) => Downtime(run) - Downtime(otherRun));
+        double longestPossible = OutageLength.Ceiling([.. sets[arm].Runs.Select(Downtime)], terms.UnseenOutageSeconds);
+        return CensoredMean.High(differences, longestPossible) < 0;
     }
 }

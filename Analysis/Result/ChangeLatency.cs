@@ -22,7 +22,7 @@ internal sealed record ChangeLatency(
     /// <summary>Whether before and after are the planned periods of a release that may change speed.</summary>
     internal bool IsRelease => Arm?.Impact?.Measures.Count > 0;
 
-    /// <summary>The samples with a change. A rare cause selects its seeds, so their medians would mislead.</summary>
+    /// <summary>One for each sample whose runs have a change. None for a study of a rare cause, whose seeds are selected, so that their medians would mislead.</summary>
     public static ChangeLatency[] All(ScenarioResult result) => result.RareCause is not null ? []
         : [.. result.Samples.Where(sample => sample.Runs.Any(IsMeasured)).Select(sample => Of(result, sample))];
 
@@ -31,9 +31,8 @@ internal sealed record ChangeLatency(
     private static ChangeLatency Of(ScenarioResult result, ScopedRuns sample)
     {
         ChangePhases[] each = [.. sample.Runs.Where(IsMeasured).Select(run => run.Change!.Phases)];
-        ChangePhases phases = new(Typical(each.Select(changePhases => changePhases.Before)),
-            Typical(each.Select(changePhases => changePhases.During)),
-            Typical(each.Select(changePhases => changePhases.After)));
+        ChangePhases phases = new(Typical(each.Select(run => run.Before)), Typical(each.Select(run => run.During)),
+            Typical(each.Select(run => run.After)));
         RunKey key = sample.Runs[0].Key;
         ChangeLatency latency = new(sample.Scope.Set!, sample.Scope.Condition, sample.Runs.Count, phases,
             Estimated.GetValue(sample.Runs, Estimates))
@@ -45,7 +44,7 @@ internal sealed record ChangeLatency(
         return latency.IsRelease ? latency.With(latency.Arm!.Impact!) : latency;
     }
 
-    /// <summary>In the order of <see cref="ChangeMeasure"/>.</summary>
+    /// <summary>The estimates of each measure, in the order of <see cref="ChangeMeasure"/>.</summary>
     private static PhaseEstimates[] Estimates(IReadOnlyList<Measurement> runs) =>
     [
         .. runs.Where(IsMeasured).SelectMany(run => run.Change!.Measures).GroupBy(values => values.Measure)
@@ -60,7 +59,7 @@ internal sealed record ChangeLatency(
         double Middle(Func<RunPeriod, double> end) => known.Select(end).Order().ElementAt(known.Length / 2);
     }
 
-    /// <summary>Takes the values that a release's impact has, so that a result has one value for each phase.</summary>
+    /// <summary>Replaces the periods and values before and after by those of the release's impact, so that a result does not have two values for one phase.</summary>
     private ChangeLatency With(RolloutImpact impact) => this with
     {
         Phases = Phases with
@@ -83,7 +82,7 @@ internal sealed record PhaseEstimates
 
     public IntervalEstimate? During => Written(Medians.During);
 
-    /// <inheritdoc cref="PhaseValues.Peak"/>
+    /// <summary>The highest mean over 30 s, from the change's first step until the last phase.</summary>
     public IntervalEstimate? Peak => Written(Medians.Peak);
 
     public IntervalEstimate? After => Written(Medians.After);

@@ -3,13 +3,13 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The times that run from a transaction's submission.</summary>
+/// <summary>The latencies that clients see, which are measured from a transaction's submission.</summary>
 internal static class ClientLatencies
 {
-    /// <summary>The finality that an answer shows beside any of them.</summary>
+    /// <summary>The median time from submission to finality, which an answer shows beside any other client latency.</summary>
     public static MetricDefinition Finality => MetricCatalogue.Named("tx-finality-p50");
 
-    /// <summary>What rises on a slower network, although the finality latency may fall.</summary>
+    /// <summary>The metrics that rise on a slower network. A block's finality latency may fall there, so it would mislead alone.</summary>
     public static MetricDefinition[] BesideFinality => [PublicationDelays.ProtocolRuntime, Finality];
 
     public static bool Has(string metric) =>

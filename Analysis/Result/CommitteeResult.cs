@@ -15,11 +15,11 @@ namespace FlowSim.Analysis.Result;
 public sealed record CommitteeResult(
     string Set, int ConsensusNodes, string Settings, SetPlace? Exclusion, bool? MeetsLimits)
 {
-    /// <inheritdoc cref="CommitteeSize.Nodes"/>
+    /// <summary>The node counts of all roles.</summary>
     [JsonInclude]
     internal NetworkSize Nodes { get => field with { Consensus = ConsensusNodes }; init; }
 
-    /// <inheritdoc cref="CommitteeSize.Varied"/>
+    /// <summary>The role whose count orders the sets. Other counts are among the <see cref="Settings"/>.</summary>
     internal Role Varied { get; init; } = Role.Consensus;
 
     /// <summary>The count of the <see cref="Varied"/> role.</summary>
@@ -31,13 +31,15 @@ public sealed record CommitteeResult(
     internal static CommitteeResult[]? Evaluate(StudyComparison comparison)
     {
         if (comparison.Committees is not [_, ..] committees) return null;
+
+        // No set competes: the rule only tells which sets are ineligible.
         DecisionRule rule = new(comparison.Variants, comparison.Shortlist, competes: _ => false);
         return
         [
             .. from size in committees
                let exclusion = rule.Exclusion(size.Set)
-               select new CommitteeResult(size.Set, size.ConsensusNodes, size.Settings, exclusion,
-                   comparison.Shortlist is null ? null : exclusion is null)
+               let meetsLimits = comparison.Shortlist is null ? (bool?)null : exclusion is null
+               select new CommitteeResult(size.Set, size.ConsensusNodes, size.Settings, exclusion, meetsLimits)
                { Nodes = size.Nodes, Varied = size.Varied },
         ];
     }

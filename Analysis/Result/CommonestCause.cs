@@ -8,16 +8,15 @@ namespace FlowSim.Analysis.Result;
 internal sealed record CommonestCause(
     string Set, Role Role, DivergenceReason Cause, IReadOnlyList<WindowedCase> Cases, int Total)
 {
-    /// <summary>Those of the sets that have one, in their order.</summary>
+    /// <summary>The commonest cause of each set that has one, in the order of the sets.</summary>
     public static IEnumerable<CommonestCause> BySet(DivergenceResult rates) => rates.Arms
         .GroupBy(arm => arm.Set, (set, arms) => Find(set, arms.SelectMany(arm => arm.Cases), rates.MainRole))
         .OfType<CommonestCause>();
 
-    /// <summary>Null without a divergence, and if the unexplained ones could make another cause the commonest.
-    /// </summary>
+    /// <summary>One set's commonest cause; null without a divergence, or if the unexplained divergences could make another cause the commonest.</summary>
     private static CommonestCause? Find(string set, IEnumerable<WindowedCase> cases, Role mainRole)
     {
-        // The rates count the main role, whose divergences can also make verifiers misjudge chunks.
+        // Prefer the role that the rates count, as its divergences can also make verifiers misjudge chunks. Otherwise take the role with the most.
         WindowedCase[]? diverged = cases.Where(windowed => windowed.DivergedInWindow)
             .GroupBy(windowed => windowed.Case.Role).OrderByDescending(role => role.Key == mainRole)
             .ThenByDescending(role => role.Count()).FirstOrDefault()?.ToArray();

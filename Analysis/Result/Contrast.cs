@@ -5,12 +5,13 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>One set compared with another in one metric under one condition, paired by seed.</summary>
+/// <remarks>The public members are those of result.json. The internal ones say what may limit the comparison, and grade it. A <em>gain</em> or <em>cost</em> is significant beyond the equivalence margin. A set is <em>ahead</em> or <em>behind</em> if only the direction is significant. A comparison without a verdict is <em>open</em>, and may still be a suspected loss, or likely beyond or within the margin.</remarks>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
 /// <param name="Verdict">The test's verdict on the set, relative to the reference.</param>
 public sealed record Contrast(string Metric, string Unit, string Condition,
     string Set, string Reference, VerdictKind Verdict)
 {
-    /// <summary>A change within this share of the margin is about as large.</summary>
+    /// <summary>A change that differs from the margin by less than this share of it counts as about the margin.</summary>
     /// <remarks>The seeds that a verdict needs grow without bound as a change nears the margin, so such a change gets
     /// no forecast. The share is a convention.</remarks>
     private const double AboutMargin = 0.25;
@@ -19,7 +20,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     /// means.</summary>
     public bool IsOfMostRuns => !IsWindowMetric && EquivalenceTest.HoldsForMostRuns(Verdict, Pairs, IsMeanUnknown);
 
-    /// <inheritdoc cref="PairedVerdict.IsMeanUnknown"/>
+    /// <summary>Whether censoring leaves the sign of the mean difference unknown.</summary>
     internal bool IsMeanUnknown { get; init; }
 
     /// <summary>Whether there is no verdict, and censored or missing values may hide a difference of any size.
@@ -27,33 +28,33 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     internal bool IsOpenAndCensored =>
         Verdict is VerdictKind.Incomplete || (Verdict is VerdictKind.Undecided && IsMeanCensored);
 
-    /// <summary>Whether that is so, and the set's own value is only a bound.</summary>
+    /// <summary>Whether <see cref="IsOpenAndCensored"/> holds, and the set's own value is only a bound.</summary>
     internal bool HidesOwnValue => IsOpenAndCensored && Compared.Set is { Censoring: not CensoringKind.None };
 
     private bool IsMeanCensored { get; init; }
 
+    /// <summary>Whether the metric is one of an upgrade study's observation window, and so is compared by its mean.</summary>
     internal bool IsWindowMetric { get; init; }
 
-    /// <inheritdoc cref="ComparedMetric.IsPooled"/>
+    /// <summary>Whether the metric is a primary latency over whole runs, whose periods rank the sets instead.</summary>
     internal bool IsPooled { get; init; }
 
-    /// <inheritdoc cref="ComparedMetric.IsPrimary"/>
+    /// <summary>Whether the scenario names the metric under <c>decides</c>.</summary>
     internal bool IsPrimary { get; init; }
 
-    /// <inheritdoc cref="PairedVerdict.IsCostOfChange"/>
+    /// <summary>Whether it compares the times during two different disturbances, and so ranks neither set.</summary>
     internal bool IsCostOfChange { get; init; }
 
-    /// <inheritdoc cref="PairedVerdict.FavoursSlower"/>
+    /// <summary>Whether the slower of two networks has the lower latency, which ranks neither set.</summary>
     internal bool FavoursSlower { get; init; }
 
-    /// <inheritdoc cref="PairedVerdict.HidesHarm"/>
+    /// <summary>Whether the difference favours a set that stalled longer, or whose rollout was cut short.</summary>
     internal bool HidesHarm { get; init; }
 
     /// <summary>Whether the slower network's latency is lower beyond the margin, so that more seeds would show neither
     /// a winner nor equivalence.</summary>
     internal bool IsDueToSlowness => FavoursSlower && (IsSignificant || Math.Abs(Difference!.Value) > Margin);
 
-    /// <summary>Whether one direction of this difference is better.</summary>
     internal bool IsDirected => Sign != 0;
 
     public double? SetValue { get; init; }
@@ -95,17 +96,17 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     /// at their worst; null if neither. This can decide a comparison whose verdict is open.</summary>
     public bool? IsBetterAtWorst { get; init; }
 
-    /// <inheritdoc cref="PairedVerdict.Direction"/>
+    /// <summary>The direction that is significant with a margin of 0; null for none.</summary>
     [JsonInclude]
     internal PairedDirection? Direction { get; init; }
 
     /// <summary>Whether the set has a significant gain that is not known to be negligible.</summary>
     internal bool IsAhead => Direction is PairedDirection.Ahead && !IsEqual;
 
-    /// <summary>The same for a loss.</summary>
+    /// <summary>Whether the set has a significant loss that is not known to be negligible.</summary>
     internal bool IsBehind => Direction is PairedDirection.Behind && !IsEqual;
 
-    /// <inheritdoc cref="PairedVerdict.IsAtMargin"/>
+    /// <summary>Whether the direction is significant, and it is only open whether the change exceeds the margin.</summary>
     internal bool IsAtMargin { get; init; }
 
     /// <summary>Whether the mean change is about as large as the margin, and may equal it.</summary>
@@ -119,15 +120,16 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     /// <summary>The two compared estimates. Metrics whose ideal is 0 use absolute values.</summary>
     internal (IntervalEstimate? Set, IntervalEstimate? Reference) Compared { get; init; }
 
-    /// <inheritdoc cref="IntervalEstimate.IsEndless"/>
+    /// <summary>Whether either value is a wait that never ends, so that the difference has no size.</summary>
     internal bool IsEndless => Difference?.IsEndless is true;
 
+    /// <summary>Which set leads if the values that halts censored count at their worst.</summary>
     internal WorstCaseLead AtWorst { get; init; }
 
-    /// <inheritdoc cref="PairedVerdict.AreTwins"/>
+    /// <summary>Whether the two sets have the same runs whatever the seed, so that more seeds add nothing.</summary>
     internal bool AreTwins { get; init; }
 
-    /// <inheritdoc cref="PairedVerdict.CannotDiffer"/>
+    /// <summary>Whether the sets are twins, or the metric is zero by construction in both.</summary>
     internal bool CannotDiffer { get; init; }
 
     /// <summary>Whether the set is better, either as observed or with worst-case values for both sets' censored runs.
@@ -148,8 +150,9 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     /// metrics of an upgrade's observation window the CI must also lie within the equivalence margin.
     /// </summary>
     internal bool IsEqual => AreTwins || Verdict is VerdictKind.Equivalent
-        || (Verdict is VerdictKind.Identical
-            && !(IsWindowMetric && (Difference!.Low < -Margin || Difference.High > Margin)));
+        || (Verdict is VerdictKind.Identical && !(IsWindowMetric && ReachesBeyondMargin));
+
+    private bool ReachesBeyondMargin => Difference!.Low < -Margin || Difference.High > Margin;
 
     internal bool IsSignificant => Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs;
 
@@ -168,7 +171,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     internal bool IsLikely => Verdict is VerdictKind.Undecided && Difference is { Censoring: CensoringKind.None } change
         && (change.Low > (Margin ?? 0) || change.High < -(Margin ?? 0)) && !(MedianGain > 0 && MeanGain < 0);
 
-    /// <summary>Whether there is no verdict yet, although that interval and the mean are within the margin.</summary>
+    /// <summary>Whether there is no verdict yet, although the difference's interval and mean are within the margin.</summary>
     internal bool IsSmall => Verdict is VerdictKind.Undecided && !AreTwins && !IsOpenAndCensored && Size <= 1
         && Difference?.Low >= -Margin && Difference.High <= Margin;
 
@@ -186,6 +189,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
         ? Math.Max(Math.Abs(Difference?.Value ?? 0), Math.Abs(MeanDifference ?? 0)) / margin
         : 0;
 
+    /// <summary>1 if a higher value is better, -1 if a lower one is, and 0 if the metric ranks neither set.</summary>
     private int Sign => FavoursSlower ? 0 : IsHigherBetter switch { null => 0, true => 1, false => -1 };
 
     /// <summary>This comparison in a metric that is a multiple of its own, such as a count for a share.</summary>
@@ -217,8 +221,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     {
         Set = Reference,
         Reference = Set,
-        Verdict = Verdict is VerdictKind.Better ? VerdictKind.Worse : Verdict is VerdictKind.Worse
-            ? VerdictKind.Better : Verdict,
+        Verdict = Verdict.AsDirection()?.Opposite().AsVerdict() ?? Verdict,
         Direction = Direction?.Opposite(),
         Compared = (Compared.Reference, Compared.Set),
         AtWorst = AtWorst with { Sign = -AtWorst.Sign },
@@ -230,9 +233,12 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
             Value = 0 - known.Value,
             Low = 0 - known.High,
             High = 0 - known.Low,
-            Censoring = known.Censoring is CensoringKind.AtLeast ? CensoringKind.AtMost
-                : known.Censoring is CensoringKind.AtMost ? CensoringKind.AtLeast
-                : known.Censoring,
+            Censoring = known.Censoring switch
+            {
+                CensoringKind.AtLeast => CensoringKind.AtMost,
+                CensoringKind.AtMost => CensoringKind.AtLeast,
+                _ => known.Censoring,
+            },
         },
         MeanDifference = 0 - MeanDifference,
         Higher = Lower,
@@ -248,7 +254,10 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
         if (set < 0 || reference < 0 || set == reference) return null;
         if (set < reference) return Of(variant, metric, reference, set)?.Reversed;
         if (reference >= metric.Against.Count) return null;
+
+        // Entry i lists the verdicts of the sets after set i against it. Set 0 is the baseline.
         PairedVerdict verdict = metric.Against[reference][set - reference - 1];
+        // The networks' sizes differ, the condition does not reach both sets, or their disturbances differ in length.
         if (verdict.IsUnpaired || verdict.IsUntested || verdict.IsDiluted) return null;
         SetEstimate other = reference == 0 ? metric.Baseline : metric.Others[reference - 1].Figure;
         return From(metric, verdict, other, variant.Name);

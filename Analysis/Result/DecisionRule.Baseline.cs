@@ -1,17 +1,17 @@
 namespace FlowSim.Analysis.Result;
 
-/// <content>The part of the rule that asks whether to change anything.</content>
+/// <content>The part of the rule that compares the sets with the baseline, to say whether to change anything. DecisionRule.cs has the rest, and defines <c>beats</c> and <c>ahead</c>.</content>
 internal sealed partial class DecisionRule
 {
     /// <summary>The baseline or, if that does not compete, the first set that does.</summary>
     private string Incumbent =>
         field ??= conditions[0].Judged.Study.Sets.Prepend(Baseline).FirstOrDefault(sets.Contains, Baseline);
 
-    /// <summary>An unconfirmed limit is not enough, as the baseline may well meet it.</summary>
+    /// <summary>Whether the incumbent cannot be chosen. An unconfirmed limit is not enough, as it may well be met.</summary>
     private bool IsIncumbentRuledOut =>
         Exclusion(Incumbent) is SetPlace.BreaksLimit or SetPlace.Halts or SetPlace.SealsIncorrectly;
 
-    /// <summary>Whether an eligible set beats the baseline, in the metrics or because that is ruled out.</summary>
+    /// <summary>Whether an eligible set beats the incumbent: in the metrics, or because the incumbent is ruled out.</summary>
     private bool BeatsIncumbent(string set)
     {
         if (beats.Contains((set, Incumbent))) return true;
@@ -38,6 +38,7 @@ internal sealed partial class DecisionRule
         return [.. ordered];
     }
 
+    /// <summary>The unbeaten sets that are not shown to be equal to the first of them.</summary>
     private string[] RivalsOfFirst(string[] unbeaten) =>
         [.. unbeaten.Skip(1).Where(set => !AreEqual(Compare(set, unbeaten[0])))];
 

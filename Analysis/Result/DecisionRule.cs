@@ -4,12 +4,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>
-/// Ranks parameter sets. A set beats another if, across the conditions, it is better in one primary metric and worse in
-/// none. A single unbeaten eligible set wins, and several do if each beats the baseline.
-/// </summary>
-/// <remarks>A halt never helps a set: censored values count at their worst, both in the ranking and in pairwise
-/// comparisons.</remarks>
+/// <summary>Ranks parameter sets. A set beats another if, across the conditions, it is better in one primary metric and worse in none. A single unbeaten eligible set wins, and several do if each beats the baseline.</summary>
+/// <remarks>The constructor sorts the sets by their estimates, and finds which beats which. <see cref="Decide"/> then excludes the ineligible sets, chooses the outcome from the unbeaten ones, and ranks all. DecisionRule.Baseline.cs compares them with the baseline. A halt never helps a set: censored values count at their worst. Nor does a latency that is lower only because the network is slower.</remarks>
 internal sealed partial class DecisionRule
 {
     private readonly IReadOnlyList<VariantComparison> conditions;
@@ -19,11 +15,8 @@ internal sealed partial class DecisionRule
     /// <summary>The sets that their incorrect seals disqualify. They beat no set.</summary>
     private readonly HashSet<string> disqualified;
 
-    /// <inheritdoc cref="Decision.Unfinished"/>
-    private readonly string[] unfinished;
-
-    /// <inheritdoc cref="Decision.Stuck"/>
-    private readonly string[] stuck;
+    /// <summary>The sets whose rollout the run's end cut short beat no set. Those whose rollout a stuck node ended beat only each other.</summary>
+    private readonly string[] unfinished, stuck;
 
     /// <summary>All sets, those with the best point estimates first, and then those with the fewest symptoms.</summary>
     private readonly string[] sets;
@@ -54,13 +47,14 @@ internal sealed partial class DecisionRule
                 [.. sets.Where(other => other != set && !IsUntested(other))]))];
         unfinished = SetsWhere(CutRollouts.AreIn);
         // If every set is stuck, that separates none of them.
-        stuck = SetsWhere(CutRollouts.AreStuckIn) is var some && some.Length < competing.Length ? some : [];
+        stuck = SetsWhere(CutRollouts.AreStuckIn);
+        if (stuck.Length == competing.Length) stuck = [];
         foreach (string set in sets.Except(disqualified).Except(unfinished))
         {
             foreach (string other in stuck.Contains(set) ? stuck : sets)
             {
                 Contrast[] contrasts = Compare(set, other);
-                // A withheld verdict may hide a trade-off.
+                // A rollout that ended early was spared some restarts, so a withheld verdict may hide a trade-off.
                 bool lacksRestarts = unfinished.Contains(other) || stuck.Contains(other);
                 if (lacksRestarts && contrasts.Any(contrast => contrast.Verdict is VerdictKind.Incomplete)) continue;
                 bool prevails = contrasts.Any(contrast => contrast.Prevails), isAhead = IsAheadWithoutLoss(contrasts);
@@ -88,13 +82,7 @@ internal sealed partial class DecisionRule
         // Verdicts need not be transitive. If every eligible set is beaten, they form a cycle, so keep them all.
         if (front.Length == 0) front = eligible;
         front = InOrderOfDirections(front);
-        (string Set, string Other, Contrast[] Contrasts)[] pairs =
-        [
-            .. from at in Enumerable.Range(0, front.Length)
-               from other in front.Skip(at + 1)
-               let set = front[at]
-               select set == Baseline ? (other, set, Compare(other, set)) : (set, other, Compare(set, other)),
-        ];
+        (string Set, string Other, Contrast[] Contrasts)[] pairs = ComparePairs(front);
         DecisionOutcome outcome = OutcomeOf([.. excluded.Values], eligible, front,
             [.. pairs.Select(pair => pair.Contrasts)]);
         (string? leader, string? reference) = ChooseReportedPair();
@@ -111,8 +99,8 @@ internal sealed partial class DecisionRule
                 .OrderBy(set => PlaceAtWorst(set, eligible))
                 .ThenBy(set => set.Place is SetPlace.Halts ? harms.RunsWith(Harm.Halt, set.Set) : 0),
         ];
-        string[] unbeaten = outcome is not (DecisionOutcome.Winner or DecisionOutcome.Inconclusive) ? []
-            : [.. ranking.Select(set => set.Set).Intersect(front)];
+        bool hasFirstSet = outcome is DecisionOutcome.Winner or DecisionOutcome.Inconclusive;
+        string[] unbeaten = hasFirstSet ? [.. ranking.Select(set => set.Set).Intersect(front)] : [];
         string[] rivals = RivalsOfFirst(unbeaten);
         BaselineStanding standing = StandingIn(ranking, front, eligible);
         // The Answer is about the candidate or else the baseline, so more seeds must settle that set's rivals.
@@ -125,8 +113,7 @@ internal sealed partial class DecisionRule
             Forecast = ForecastForFirst([.. unbeaten.OrderBy(set => set != subject)]),
             Standing = standing,
             AreEquivalent = pairs.Length > 0 && pairs.All(pair => AreEqual(pair.Contrasts)),
-            Contenders = [.. front.Where(set => Compare(set, front[0]) is var versus
-                && (versus.Any(contrast => contrast.IsGain) || !versus.Any(contrast => contrast.IsSuspect)))],
+            Contenders = [.. front.Where(set => IsContender(Compare(set, front[0])))],
             Leader = leader,
             Reference = reference,
             Gains = [.. contrasts.Where(contrast => contrast.IsGain)],
@@ -155,12 +142,26 @@ internal sealed partial class DecisionRule
             return MostInformative(pairs);
         }
 
-        SetPlace PlaceOf(string set) => !front.Contains(set) ? SetPlace.Beaten
-            : outcome is DecisionOutcome.Winner ? SetPlace.Winner
-            : SetPlace.Unbeaten;
+        SetPlace PlaceOf(string set)
+        {
+            if (!front.Contains(set)) return SetPlace.Beaten;
+            return outcome is DecisionOutcome.Winner ? SetPlace.Winner : SetPlace.Unbeaten;
+        }
+
+        static bool IsContender(Contrast[] versusBest) =>
+            versusBest.Any(contrast => contrast.IsGain) || !versusBest.Any(contrast => contrast.IsSuspect);
     }
 
-    /// <remarks>If limits leave no set, those without a halt are still compared.</remarks>
+    /// <summary>Compares each pair of sets once. The baseline is always the second of its pair.</summary>
+    private (string Set, string Other, Contrast[] Contrasts)[] ComparePairs(string[] among) =>
+    [
+        .. from first in among.Index()
+           from other in among.Skip(first.Index + 1)
+           let set = first.Item
+           select set == Baseline ? (other, set, Compare(other, set)) : (set, other, Compare(set, other)),
+    ];
+
+    /// <summary>The leader of each primary metric and condition. If the limits leave no set, those without a halt are still compared.</summary>
     private IEnumerable<MetricLead> Leads(PlacedSet[] ranking)
     {
         string[] able = [.. ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set)
@@ -216,7 +217,7 @@ internal sealed partial class DecisionRule
             ? DecisionOutcome.Unranked
             : DecisionOutcome.Inconclusive;
 
-    /// <summary>A set with any of these cannot win, as its lead over a third set may have the same cause.</summary>
+    /// <summary>The latencies that unbeaten sets lower by being slower. Such a set cannot win, as its lead over a third set may have the same cause.</summary>
     private IEnumerable<Contrast> FalseGains(string[] front, string[] eligible) =>
         from set in front
         where CountFaster(set) > 0
@@ -226,17 +227,15 @@ internal sealed partial class DecisionRule
         where contrast is { IsDueToSlowness: true, Difference.Value: < 0 }
         select contrast;
 
-    /// <summary>
-    /// A set's standing, lowered if the set would break a limit or be beaten when its censored runs get worst-case
-    /// values.
-    /// </summary>
-    private SetPlace PlaceAtWorst(PlacedSet set, string[] eligible) =>
-        set.Place is SetPlace.Winner || set.IsRuledOut ? set.Place
-        : limits?.Sets.Any(standing => standing.Set == set.Set
-            && standing.Breaches.Any(breach => breach.IsBeyondAtWorst)) is true
-            ? SetPlace.BreaksLimit
-        : Trails(set.Set, eligible) ? SetPlace.Beaten
-        : set.Place;
+    /// <summary>A set's place, lowered if it would break a limit or be beaten with its censored runs at their worst.</summary>
+    private SetPlace PlaceAtWorst(PlacedSet set, string[] eligible)
+    {
+        if (set.Place is SetPlace.Winner || set.IsRuledOut) return set.Place;
+        bool breaksLimit = limits is not null && limits.Sets.Any(standing =>
+            standing.Set == set.Set && standing.Breaches.Any(breach => breach.IsBeyondAtWorst));
+        if (breaksLimit) return SetPlace.BreaksLimit;
+        return Trails(set.Set, eligible) ? SetPlace.Beaten : set.Place;
+    }
 
     /// <summary>Whether a set has halted runs, and trails another set when those runs get worst-case values.</summary>
     private bool Trails(string set, string[] eligible) => conditions.Any(variant => IsCutShort(variant, set))
@@ -245,26 +244,24 @@ internal sealed partial class DecisionRule
             || (Compare(other, set) is var contrasts && contrasts.Any(contrast => contrast.AtWorst.Sign > 0)
                 && !MayLose(contrasts)));
 
-    private int MissingEstimates(string set) =>
-        conditions.Sum(variant => variant.Judged.Metrics.Take(variant.Judged.Decisive)
-            .Count(metric => variant.Judged.FigureOf(metric, set)?.Estimate is null));
+    private int MissingEstimates(string set) => conditions.Sum(variant =>
+        variant.Judged.Deciding.Count(metric => variant.Judged.FigureOf(metric, set)?.Estimate is null));
 
-    private int RunsWithSymptoms(string set) => conditions.Sum(variant => variant.Judged.IndexOf(set) is >= 0 and var at
-        ? variant.Judged.Groups[at].Runs.Count(run => run[HealthObserver.Symptoms.Name] > 0)
-        : 0);
+    private int RunsWithSymptoms(string set) => conditions.Sum(variant =>
+        HarmComparison.RunsOf(variant, set).Count(run => run[HealthObserver.Symptoms.Name] > 0));
 
     private bool FailsMore(string set, string other) => !IsUntested(other) && harms.FailsMore(set, other).Any();
 
-    /// <summary>Whether a set lacks a period that the other has. It might be worse there.</summary>
+    /// <summary>Whether a set lacks a period that the other has, such as that after the recovery. It might be worse there.</summary>
     private bool SettlesLater(string set, string other) =>
         conditions.Any(variant => variant.Judged.LacksPeriod(set) && !variant.Judged.LacksPeriod(other));
 
     private bool IsUntested(string set) => conditions.Any(variant => variant.Judged.IsUntested(set));
 
     private static bool IsCutShort(VariantComparison variant, string set) =>
-        variant.Judged.IndexOf(set) is >= 0 and var at && variant.Judged.Groups[at].Runs.Any(CensoredValues.IsHalted);
+        HarmComparison.RunsOf(variant, set).Any(CensoredValues.IsHalted);
 
-    /// <remarks>A latency is measured if any of its ranking periods is.</remarks>
+    /// <summary>The primary metrics that no set measured. A latency is measured if any of its ranking periods is.</summary>
     private IEnumerable<string> Unmeasured() =>
         (from variant in conditions
          from metric in variant.Judged.Deciding
@@ -275,7 +272,7 @@ internal sealed partial class DecisionRule
             metric.Baseline.Estimate is null && metric.Others.All(other => other.Figure.Estimate is null)))
         .Select(same => same.First().Metric.Name);
 
-    /// <summary>A suspected loss counts too, or the adjustment for multiplicity would hide it.</summary>
+    /// <summary>Whether there is a loss. A suspected one counts, as the adjustment for multiplicity may hide it.</summary>
     private static bool MayLose(Contrast[] contrasts) =>
         contrasts.Any(contrast => contrast.IsCost || contrast.IsSuspect);
 
@@ -301,16 +298,13 @@ internal sealed partial class DecisionRule
         return !IsTradeOff(contrasts) && contrasts.Any(contrast => contrast.IsCost) ? (other, set) : (set, other);
     }
 
-    /// <summary>
-    /// The set to compare a leader with: the baseline if the leader beats it, otherwise the best set it beats.
-    /// </summary>
+    /// <summary>The set to compare a leader with: the baseline if the leader beats it, else the best set it beats.</summary>
     private string? ReferenceOf(string set, string[] eligible) =>
         eligible.Concat(sets).Prepend(Baseline).FirstOrDefault(other => beats.Contains((set, other)))
         ?? sets.Prepend(Baseline).FirstOrDefault(other => other != set);
 
     private Contrast[] Compare(string set, string other) =>
-        IsUntested(set) || IsUntested(other) ? [] :
-        [.. Contrast.Between(conditions, set, other, comparison => comparison.Metrics.Take(comparison.Decisive))];
+        IsUntested(set) || IsUntested(other) ? [] : [.. Contrast.Between(conditions, set, other, all => all.Deciding)];
 
     /// <summary>Why a set is not eligible; null if it is.</summary>
     public SetPlace? Exclusion(string set)
@@ -322,25 +316,25 @@ internal sealed partial class DecisionRule
         if (disqualified.Contains(set)) return SetPlace.SealsIncorrectly;
         if (standing is { IsOut: true } || conditions.Any(variant => variant.Out.Contains(set)))
             return SetPlace.BreaksLimit;
-        if (conditions.Any(variant =>
-            (variant.Judged.FigureOf(variant.Judged.Metrics[0], set)?.Runs ?? 0) < variant.Judged.Study.Seeds))
-            return SetPlace.MissingRuns;
+        bool lacksRuns = conditions.Select(variant => variant.Judged)
+            .Any(judged => (judged.FigureOf(judged.Metrics[0], set)?.Runs ?? 0) < judged.Study.Seeds);
+        if (lacksRuns) return SetPlace.MissingRuns;
         return standing is { IsIn: false } ? SetPlace.LimitUnconfirmed : null;
     }
 
     /// <summary>Whether any run of a set halted, forked or violated an invariant. In an upgrade study a halt is a
     /// paired metric instead, and eliminates no set.</summary>
-    private static bool Halts(VariantComparison variant, string set) =>
-        variant.Judged.Violated.Contains(set)
-        || (variant.Judged.IndexOf(set) is >= 0 and var at && variant.Judged.Broken[at] is var broken
-            && (variant.Judged.IsUpgrade ? broken.Forked > 0
-                : broken.All > 0 || variant.Judged.Groups[at].Runs.Any(Harm.EndsHalted)));
+    private static bool Halts(VariantComparison variant, string set)
+    {
+        if (variant.Judged.Violated.Contains(set)) return true;
+        int at = variant.Judged.IndexOf(set);
+        if (at < 0) return false;
+        if (variant.Judged.IsUpgrade) return variant.Judged.Broken[at].Forked > 0;
+        return variant.Judged.Broken[at].All > 0 || variant.Judged.Groups[at].Runs.Any(Harm.EndsHalted);
+    }
 
-    /// <summary>
-    /// A set's ranking score: its point estimates in equivalence margins, summed over primary metrics and conditions;
-    /// lower is better.
-    /// </summary>
-    private double Score(string set) => conditions.Sum(variant => variant.Judged.Metrics.Take(variant.Judged.Decisive)
+    /// <summary>A set's point estimates in equivalence margins, summed over the primary metrics and conditions; lower is better. It leaves out metrics of disturbances that differ between the sets.</summary>
+    private double Score(string set) => conditions.Sum(variant => variant.Judged.Deciding
         .Where(metric => !metric.Others.Any(other => other.IsCostOfChange))
         .Where(metric => !metric.Against.Any(others => others.Any(other => other.IsDiluted)))
         .Sum(metric => Score(variant, metric, set)));
@@ -356,8 +350,8 @@ internal sealed partial class DecisionRule
         }
 
         if (metric is not { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }) return 0;
-        if (estimate is { Span: null, Censoring: not CensoringKind.None } && IsCutShort(variant, set))
-            return double.PositiveInfinity;
+        bool isUnbounded = estimate is { Span: null, Censoring: not CensoringKind.None };
+        if (isUnbounded && IsCutShort(variant, set)) return double.PositiveInfinity;
         double value = metric.Criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value;
         value = Faster(variant, metric, set).Select(other => Ranked(other)?.Value ?? value).Append(value).Max();
         return (isHigherGood ? -value : value) / margin;
@@ -366,7 +360,6 @@ internal sealed partial class DecisionRule
             variant.Judged.IsUnranked(name, metric) ? null : variant.Judged.FigureOf(metric, name)?.Estimate;
     }
 
-    /// <summary>The faster networks that have a higher latency than a set.</summary>
     private static IEnumerable<string> Faster(VariantComparison variant, ComparedMetric metric, string set)
     {
         if (variant.Judged.Criteria.Choices is null) return [];
@@ -378,6 +371,6 @@ internal sealed partial class DecisionRule
         conditions.Sum(variant => variant.Judged.Deciding.Sum(metric => Faster(variant, metric, set).Count()));
 
     /// <summary>Whether no primary metric ranks a set.</summary>
-    private bool IsUnranked(string set) => conditions.All(variant =>
-        variant.Judged.Metrics.Take(variant.Judged.Decisive).All(metric => variant.Judged.IsUnranked(set, metric)));
+    private bool IsUnranked(string set) =>
+        conditions.All(variant => variant.Judged.Deciding.All(metric => variant.Judged.IsUnranked(set, metric)));
 }

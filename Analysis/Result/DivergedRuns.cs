@@ -3,7 +3,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The paired verdicts on the share of runs with a divergence, whichever metrics decide.</summary>
+/// <summary>Compares sets, paired by seed, in their share of runs in which a node diverged. This is tested whichever metrics are primary.</summary>
 internal sealed class DivergedRuns
 {
     public static readonly DivergedRuns None = new([], []);
@@ -25,7 +25,9 @@ internal sealed class DivergedRuns
 
     private Func<string, string> SetOf { get; init; } = label => label;
 
-    /// <summary>The same verdicts under the labels of the sets.</summary>
+    /// <summary>The same verdicts, with the sets named by their labels in the report.</summary>
+    /// <param name="label">Puts the labels into a contrast.</param>
+    /// <param name="setOf">Gives the set that a label stands for.</param>
     public DivergedRuns Labelled(Func<Contrast, Contrast> label, Func<string, string> setOf) =>
         new(conditions, []) { Listed = [.. Listed.Select(label)], SetOf = name => SetOf(setOf(name)) };
 
@@ -37,8 +39,9 @@ internal sealed class DivergedRuns
         var strategies = result.Arms.ToLookup(arm => arm.Set, arm => arm.Strategy);
         IEnumerable<(string, string)> ends = StudyArm.Lines(result.Arms.Where(arm => comparison.IndexOf(arm.Set) >= 0))
             .Select(line => (line[^1].Set, line[0].Set));
+        string baseline = result.Sets[0];
         return new DivergedRuns([.. comparison.Variants.Select(variant => (variant, ShareIn(variant.Judged)))],
-            result.Sets.Select(set => (set, result.Sets[0])).Union(ends));
+            listed: result.Sets.Select(set => (set, baseline)).Union(ends));
 
         ComparedMetric ShareIn(StudyComparison study) =>
             study.DivergedRuns(counts, [.. study.Study.Sets.Select(set => strategies[set].FirstOrDefault(""))]);
@@ -48,7 +51,7 @@ internal sealed class DivergedRuns
     /// <param name="condition">Null for the base case.</param>
     public Contrast? Between(string set, string reference, string? condition = null)
     {
-        int at = Array.FindIndex(conditions, entry => condition?.Equals(entry.Variant.Name) ?? true);
+        int at = Array.FindIndex(conditions, entry => condition is null || condition == entry.Variant.Name);
         if (at < 0) return null;
         (VariantComparison variant, ComparedMetric share) = conditions[at];
         var contrast = Contrast.Of(variant, share, variant.Judged.IndexOf(SetOf(set)),

@@ -15,22 +15,21 @@ namespace FlowSim.Analysis.Result;
 public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IReadOnlyList<ArmDowntime> Arms,
     double UnseenOutageSeconds, IReadOnlyList<BreakEven> BreakEvens)
 {
-    /// <summary>
-    /// The groups of competing arms: each sweep point has a group of the arms that flow-go supports, and a group of all
-    /// arms.
-    /// </summary>
+    /// <summary>The groups of competing arms: each sweep point has a group of all arms and, if flow-go lacks some, a group of those that it supports.</summary>
     internal IReadOnlyList<DowntimeRanking> Contests { get; init; } = [];
 
     /// <summary>Computes the downtime terms; null if no condition has a probability.</summary>
     internal static DowntimeResult? Of(ScenarioResult result, StudyComparison comparison)
     {
+        // A base-case run holds, as its WeightedRuns, the runs of its seed under the conditions with a probability.
         SetSample[] sets = [.. comparison.Groups.Select(set =>
             new SetSample(set.Name, [.. set.Runs.Where(run => run.WeightedRuns.Count > 0)]))
                 .Where(set => set.Runs.Count > 0)];
         if (sets.Length == 0) return null;
         ConditionChance[] chances =
             [.. sets[0].Runs[0].WeightedRuns.Select(run => new ConditionChance(run.Condition, run.Chance))];
-        DowntimeResult terms = new(chances, [.. sets.Select(ArmDowntime.Of)], OutageLength.Unseen(comparison.Runs), []);
+        DowntimeResult terms =
+            new(chances, [.. sets.Select(ArmDowntime.Of)], OutageLength.Unseen(comparison.Runs), BreakEvens: []);
         terms = terms with { Contests = [.. terms.ContestsOf(result)] };
         return terms with
         {
@@ -80,13 +79,17 @@ public sealed record ConditionChance(string Condition, double Chance);
 /// <param name="Censoring">Whether any mean is a lower bound, because a run ended during an outage.</param>
 public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, CensoringKind Censoring)
 {
-    internal static ArmDowntime Of(SetSample set) => new(set.Name,
-        [.. set.Runs[0].WeightedRuns.Select((_, i) => set.Runs.Average(run => SecondsOf(run, i)))],
-        CensoredValue.OfSum([.. set.Runs.SelectMany(run => run.WeightedRuns).Select(term => term.Downtime()!.Value)]))
+    internal static ArmDowntime Of(SetSample set)
     {
-        Bounds = [.. set.Runs[0].WeightedRuns.Select((_, i) =>
-            CensoredValue.OfSum([.. set.Runs.Select(run => run.WeightedRuns[i].Downtime()!.Value)]))],
-    };
+        IEnumerable<int> conditions = Enumerable.Range(0, set.Runs[0].WeightedRuns.Count);
+        double[] means = [.. conditions.Select(condition => set.Runs.Average(run => SecondsOf(run, condition)))];
+        IEnumerable<CensoredValue> downtimes =
+            set.Runs.SelectMany(run => run.WeightedRuns).Select(term => term.Downtime()!.Value);
+        return new(set.Name, means, CensoredValue.OfSum(downtimes)) { Bounds = [.. conditions.Select(CensoringUnder)] };
+
+        CensoringKind CensoringUnder(int condition) =>
+            CensoredValue.OfSum(set.Runs.Select(run => run.WeightedRuns[condition].Downtime()!.Value));
+    }
 
     private CensoringKind[]? Bounds { get; init; }
 

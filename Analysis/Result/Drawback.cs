@@ -24,7 +24,8 @@ public enum DrawbackKind
     MoreBlocks,
 }
 
-/// <summary>A caveat about choosing a set.</summary>
+/// <summary>A caveat about choosing a set: a metric in which it is worse than a reference set, or much changed.</summary>
+/// <remarks><see cref="FindAll"/> compares the two sets in each metric that is worth checking. It skips secondary metrics that only restate an input, such as the view time, and grades the others by <see cref="KindOf"/>.</remarks>
 /// <param name="Contrast">The set compared with another, under the condition in which the effect is largest.</param>
 public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
 {
@@ -54,7 +55,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         .. variants.SelectMany(variant => Under(variant, set, reference))
             .OrderBy(drawback => drawback.Kind)
             .ThenByDescending(drawback => IsSevere(MetricCatalogue.Named(drawback.Contrast.Metric)))
-            // More blocks follow from the set and not from a condition, so the base case tells them.
+            // More blocks follow from the set and not from a condition, so the base case is reported.
             .ThenByDescending(drawback => drawback.Kind is DrawbackKind.MoreBlocks ? 0 : drawback.Contrast.Size)
             .DistinctBy(drawback => drawback.Contrast.Metric),
     ];
@@ -86,6 +87,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         }
     }
 
+    /// <summary>The primary metrics, and the secondary ones that reports show. If periods rank the sets, a latency is checked during and after the disturbance, and not over the whole run.</summary>
     private static IEnumerable<ComparedMetric> Tested(StudyComparison comparison)
     {
         bool isByPeriod = comparison.Deciding.Any(compared => PeriodMetrics.Find(compared.Metric.Name) is not null)
@@ -97,11 +99,11 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
             if (isByPeriod && PeriodMetrics.IsLatency(metric.Name)) return false;
             if (isByPeriod && PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.After } part)
                 return comparison.IsReported(part.Latency);
-            // A harm that lasts longer is no worse in its worst two minutes, so only this count shows it.
+            // A harm that lasts longer is no worse in its worst two minutes, so only the count of slow transactions shows it.
             if (metric == TransactionHarm.Slow) return true;
-            // Interventions are only a part of the operators' actions.
-            return (metric == BlockShares.Min && !comparison.IsUpgrade)
-                || (comparison.IsReported(metric) && metric != WindowMetrics.Operators);
+            if (metric == BlockShares.Min && !comparison.IsUpgrade) return true;
+            // Interventions are only a part of the operators' actions, which are checked instead.
+            return comparison.IsReported(metric) && metric != WindowMetrics.Operators;
         }
     }
 
@@ -124,7 +126,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// <summary>Whether a difference follows the change of an input, and exceeds it by too little to report.</summary>
     private static bool Restates(Contrast contrast, double change)
     {
-        // A slack that is used up is a consequence.
+        // A value of 0 means that a slack is used up, which is a consequence and no restated input.
         if (contrast is not { Difference.Value: var typical, SetValue: not 0 } || typical * change <= 0) return false;
         double excess = Math.Max(Math.Abs(typical), Math.Abs(contrast.MeanDifference ?? 0)) - Math.Abs(change);
         return excess <= (contrast.IsHigherBetter is null ? LargeShare * contrast.ReferenceValue : contrast.Margin);
@@ -137,10 +139,8 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         double margin = contrast.Margin ?? 0;
         if (contrast.IsHigherBetter is null)
         {
-            return contrast.IsSignificant
-                && Math.Abs(difference.Value) >= LargeShare * Math.Abs(contrast.ReferenceValue ?? 0)
-                ? DrawbackKind.LargeChange
-                : null;
+            bool isLargeChange = Math.Abs(difference.Value) >= LargeShare * Math.Abs(contrast.ReferenceValue ?? 0);
+            return contrast.IsSignificant && isLargeChange ? DrawbackKind.LargeChange : null;
         }
 
         // This test also catches "worse" verdicts downgraded to "differs" because the reference set stalled longer.

@@ -5,7 +5,7 @@ using MathNet.Numerics.Distributions;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>A set's mean share of refused and lost transactions exceeds a rival's under the same condition.</summary>
+/// <summary>The finding that a set's mean share of refused and lost transactions exceeds a rival's under the same condition.</summary>
 /// <param name="P">The p-value of the paired t test.</param>
 /// <param name="IsOverTwice">Whether the set's share is over twice the rival's.</param>
 internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bool IsOverTwice)
@@ -13,7 +13,7 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
     /// <summary>A smaller difference between the shares counts against no set.</summary>
     private const double Margin = 0.001;
 
-    /// <summary>Each test depends on all others, so a study's are made once.</summary>
+    /// <summary>A cache, as the significance of each loss depends on all tests of its study.</summary>
     private static readonly ConditionalWeakTable<IReadOnlyList<ScopedRuns>, ILookup<FindingScope, ExcessLoss>> Tested =
         [];
 
@@ -22,8 +22,7 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
     public static IEnumerable<ExcessLoss> Find(IReadOnlyList<ScopedRuns> study, ScopedRuns sample) =>
         Tested.GetValue(study, TestAll)[sample.Scope];
 
-    /// <summary>The Benjamini-Hochberg procedure. Among equal losses it is as strict as Bonferroni's, which would miss
-    /// the real losses of a sweep with few seeds.</summary>
+    /// <summary>Compares every set that loses transactions with every rival, and marks the significant excesses by the Benjamini-Hochberg procedure. Bonferroni's would miss the real losses of a sweep with few seeds; if all losses are equal, the two are equally strict.</summary>
     private static ILookup<FindingScope, ExcessLoss> TestAll(IReadOnlyList<ScopedRuns> study)
     {
         ExcessLoss?[] comparisons =
@@ -43,14 +42,14 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
             .ToLookup(loss => loss.Own.Scope);
     }
 
-    /// <summary>Null unless the mean excess is beyond the margin.</summary>
+    /// <summary>A sample's excess over a rival, paired by seed; null unless its mean is beyond the margin.</summary>
     private static ExcessLoss? Compare(ScopedRuns sample, ScopedRuns rival)
     {
         double[] excess = [.. sample.Runs.Join(rival.Runs, run => run.Key.Seed, run => run.Key.Seed,
             (run, other) => FailedShare(run) - FailedShare(other)).OfType<double>()];
         if (excess is [] || excess.Average() <= Margin) return null;
         return new ExcessLoss(sample, rival, TestMean(excess),
-            2 * excess.Average() > sample.Runs.Average(FailedShare));
+            IsOverTwice: 2 * excess.Average() > sample.Runs.Average(FailedShare));
     }
 
     private static double TestMean(double[] excess)

@@ -5,21 +5,25 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>An arm's <see cref="ArmExposure"/> in result.json.</summary>
+/// <summary>An arm's <see cref="ArmExposure"/> as result.json has it. A node's start is <em>exposed</em> if it leads the node to execute blocks by the wrong rules, so that it may diverge.</summary>
 /// <param name="GrowsWithWindow">Whether a longer window would count more divergences.</param>
 /// <param name="ExposedStartsPerUpgrade">Null unless exposure ends by itself.</param>
 /// <param name="RiskPerExposedStart">Null without an exposed start.</param>
 internal sealed record ExposureResult(ExposureSource Source, bool GrowsWithWindow, IntervalEstimate DivergedPerUpgrade,
     IntervalEstimate? ExposedStartsPerUpgrade, RateResult? RiskPerExposedStart, IReadOnlyList<StartRisk> Kinds)
 {
-    public static ExposureResult? Of(ArmExposure? arm) => arm is null ? null : new(arm.Source, arm.GrowsWithWindow,
-        IntervalEstimate.Of(arm.Diverged, ExposureMetrics.Diverged)!,
-        IntervalEstimate.Of(arm.Starts, ExposureMetrics.Starts), RateResult.Of(arm.Risk),
-        [.. arm.Kinds.Select(
-            exposure => new StartRisk(exposure.Kind, RateResult.Of(exposure.Risk)!, exposure.DivergedNodes))]);
+    public static ExposureResult? Of(ArmExposure? arm)
+    {
+        if (arm is null) return null;
+        return new(arm.Source, arm.GrowsWithWindow,
+            DivergedPerUpgrade: IntervalEstimate.Of(arm.Diverged, ExposureMetrics.Diverged)!,
+            ExposedStartsPerUpgrade: IntervalEstimate.Of(arm.Starts, ExposureMetrics.Starts),
+            RiskPerExposedStart: RateResult.Of(arm.Risk),
+            [.. arm.Kinds.Select(kind => new StartRisk(kind.Kind, RateResult.Of(kind.Risk)!, kind.DivergedNodes))]);
+    }
 }
 
-/// <summary>The mean calculated risk of the cases behind a rate. It ranks nothing.</summary>
+/// <summary>The risk of divergence that the formula gives, averaged over the cases behind a rate, such as rejoins. It is shown beside the observed rate, and ranks no set.</summary>
 internal sealed record CalculatedRisk(string Metric, double Value, CensoringKind Censoring)
 {
     /// <summary>An arm's risks; none with a bug, or where exposure does not end.</summary>
@@ -32,5 +36,5 @@ internal sealed record CalculatedRisk(string Metric, double Value, CensoringKind
     ];
 }
 
-/// <inheritdoc cref="KindExposure"/>
+/// <summary>The risk of one kind of exposed start, and the nodes whose first divergence followed such a start.</summary>
 internal sealed record StartRisk(CaseKind Kind, RateResult Risk, int DivergedNodes);

@@ -20,7 +20,7 @@ public sealed record FileResult(string File, string Program, IReadOnlyList<Scena
     [JsonPropertyOrder(-1)]
     public int ExitCode => ExitCodeOf(SelectedStatus ?? Status);
 
-    /// <inheritdoc cref="ScenarioResult.SelectedStatus"/>
+    /// <summary>The status of only those runs that the command selected. If set, it gives the exit code.</summary>
     internal ResultStatus? SelectedStatus { get; init; }
 
     internal static int ExitCodeOf(ResultStatus status) => status switch

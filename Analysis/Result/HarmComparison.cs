@@ -6,10 +6,10 @@ using MathNet.Numerics.Distributions;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Compares the harms of parameter sets, over all conditions.</summary>
+/// <summary>Compares the harms of parameter sets, such as halts and incorrect seals, over all conditions. It keeps a set from winning on downtime by failing in a way that causes none.</summary>
 internal sealed class HarmComparison
 {
-    /// <summary>The harms that can spare a set downtime.</summary>
+    /// <summary>The failures that can spare a set downtime: an upgrade that is called off, and a sealed incorrect result.</summary>
     private static readonly Harm[] Failures = [Harm.CalledOff, Harm.IncorrectSeal];
 
     private readonly IReadOnlyList<VariantComparison> conditions;
@@ -26,10 +26,12 @@ internal sealed class HarmComparison
             // Skip runs of probability-weighted conditions, which have no downtime value. TermsOf includes them through
             // their base-case run.
             Measurement[] ownRuns = [.. set.Runs.Where(run => run[WindowMetrics.Downtime.Name] is not null)];
-            foreach (Harm kind in ownRuns.Length == 0 ? [] : Failures)
+            if (ownRuns.Length == 0) continue;
+            foreach (Harm kind in Failures)
             {
-                failures[(set.Name, kind)] = failures.GetValueOrDefault((set.Name, kind)) + ownRuns.Average(
+                double chance = ownRuns.Average(
                     run => WeightedDowntime.TermsOf(run).Where(term => kind.IsIn(term.Run)).Sum(term => term.Chance));
+                failures[(set.Name, kind)] = failures.GetValueOrDefault((set.Name, kind)) + chance;
             }
         }
     }
@@ -49,17 +51,20 @@ internal sealed class HarmComparison
     /// <summary>Whether a set has significantly more runs with an incorrect seal than one of its rivals.</summary>
     /// <remarks>This is a one-sided sign test over seeds, as a seed's runs under several conditions are not
     /// independent. It has no correction for multiplicity: adding a rival must not make such a set eligible. It does
-    /// not apply if a primary metric counts both harms, as it would favour the set that halts first.</remarks>
-    public bool SealsMoreIncorrectly(string set, IReadOnlyList<string> rivals) =>
-        !IsPrimary(WindowMetrics.HaltOrIncorrectSeal) && RunsWith(Harm.IncorrectSeal, set) > 0 && rivals.Any(rival =>
+    /// not apply if <c>halt-or-incorrect-seal</c> is primary, as it would favour the set that halts first.</remarks>
+    public bool SealsMoreIncorrectly(string set, IReadOnlyList<string> rivals)
+    {
+        if (IsPrimary(WindowMetrics.HaltOrIncorrectSeal) || RunsWith(Harm.IncorrectSeal, set) == 0) return false;
+        return rivals.Any(rival =>
         {
             int[] excess = [.. ExcessBySeed(set, rival)];
             int more = excess.Count(seals => seals > 0), fewer = excess.Count(seals => seals < 0);
             return more > fewer && Binomial.CDF(0.5, more + fewer, fewer) < EquivalenceTest.Alpha;
         });
+    }
 
     private bool IsPrimary(MetricDefinition metric) =>
-        conditions[0].Judged.Metrics.Take(conditions[0].Judged.Decisive).Any(compared => compared.Metric == metric);
+        conditions[0].Judged.Deciding.Any(compared => compared.Metric == metric);
 
     private IEnumerable<int> ExcessBySeed(string set, string rival) =>
         from variant in conditions
@@ -70,6 +75,10 @@ internal sealed class HarmComparison
 
     private static int Seals(Measurement run) => Harm.IncorrectSeal.IsIn(run) ? 1 : 0;
 
-    private static IReadOnlyList<Measurement> RunsOf(VariantComparison variant, string set) =>
-        variant.Judged.IndexOf(set) is >= 0 and var at ? variant.Judged.Groups[at].Runs : [];
+    /// <summary>A set's runs under one condition; empty if it has none there.</summary>
+    public static IReadOnlyList<Measurement> RunsOf(VariantComparison variant, string set)
+    {
+        int index = variant.Judged.IndexOf(set);
+        return index < 0 ? [] : variant.Judged.Groups[index].Runs;
+    }
 }

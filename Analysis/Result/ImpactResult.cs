@@ -16,15 +16,18 @@ namespace FlowSim.Analysis.Result;
 public sealed record ImpactResult(IReadOnlyList<double> BeforeSeconds, IReadOnlyList<double> AfterSeconds,
     IReadOnlyList<ImpactEstimate> Measures, int HaltedRuns, int ShortRuns, int DivergedRuns, double? LagTrend)
 {
-    internal static ImpactResult? Of(RolloutImpact? impact) => impact is not { Periods: var periods } ? null : new(
-        [periods.BeforeFrom.TotalSeconds, periods.BeforeUntil.TotalSeconds],
-        [periods.AfterFrom.TotalSeconds, periods.AfterUntil.TotalSeconds],
-        [
-            .. impact.Measures.Select(measureImpact => new ImpactEstimate(measureImpact.Name, measureImpact.Before.Unit,
-                IntervalEstimate.OfMedian(measureImpact.Before), IntervalEstimate.OfMedian(measureImpact.After),
-                IntervalEstimate.OfMedian(measureImpact.Change))
-            { Peak = measureImpact.Peak is { } peak ? IntervalEstimate.OfMedian(peak) : null }),
-        ], impact.HaltedRuns, impact.ShortRuns, impact.DivergedRuns, impact.LagTrend);
+    internal static ImpactResult? Of(RolloutImpact? impact)
+    {
+        if (impact is not { Periods: var periods }) return null;
+        return new([periods.BeforeFrom.TotalSeconds, periods.BeforeUntil.TotalSeconds],
+            [periods.AfterFrom.TotalSeconds, periods.AfterUntil.TotalSeconds], [.. impact.Measures.Select(ToEstimate)],
+            impact.HaltedRuns, impact.ShortRuns, impact.DivergedRuns, impact.LagTrend);
+    }
+
+    private static ImpactEstimate ToEstimate(MeasureImpact measure) =>
+        new(measure.Name, measure.Before.Unit, IntervalEstimate.OfMedian(measure.Before),
+            IntervalEstimate.OfMedian(measure.After), IntervalEstimate.OfMedian(measure.Change))
+        { Peak = measure.Peak is { } peak ? IntervalEstimate.OfMedian(peak) : null };
 }
 
 /// <summary>One measure before and after a rollout.</summary>

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Says whether an answer is about latency, and about which.</summary>
+/// <summary>Decides whether an answer is about latency, and chooses the latency metrics that it shows.</summary>
 internal static class LatencySubject
 {
     public static readonly string[] BlockFinality = [ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name];
@@ -12,7 +12,7 @@ internal static class LatencySubject
     private static readonly string[] OfClients = [ClientLatencies.Finality.Name, "tx-seal-p50"];
     private static readonly string[] OfBlocks = [ArrivalObserver.FinalP50.Name, ArrivalObserver.SealedP50.Name];
 
-    /// <summary>The delays that have no periods.</summary>
+    /// <summary>The delays that are measured only over whole runs, and not before, during and after a disturbance.</summary>
     private static readonly MetricDefinition[] OtherDelays =
     [
         FinalityTimes.FirstMean, PipelineMetrics.SealingLag, PipelineMetrics.SealingLagMax, ViewTimes.P50,
@@ -23,26 +23,30 @@ internal static class LatencySubject
     public static bool DescribesSets(ScenarioResult result) => result.Subject.IsUpgrade()
         || result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout;
 
-    /// <summary>Whether the answer is about latency. Time compression distorts that, unless it was asked for.</summary>
+    /// <summary>Whether the answer is about latency. Time compression distorts latencies, so a compressed upgrade is about them only if it names one.</summary>
     public static bool IsAboutLatency(ScenarioResult result)
     {
         if (!DescribesSets(result)) return false;
         if (result.KeyMetrics.Any(IsDelay)) return true;
-        return result is { Subject: AnswerSubject.Rollout or AnswerSubject.Price, TimeCompression: null }
-            or { Subject: AnswerSubject.Impact } or { Subject: AnswerSubject.Metrics, KeyMetrics.Count: 0 };
+        return result.Subject switch
+        {
+            AnswerSubject.Rollout or AnswerSubject.Price => result.TimeCompression is null,
+            AnswerSubject.Metrics => result.KeyMetrics.Count == 0,
+            _ => result.Subject is AnswerSubject.Impact,
+        };
     }
 
     /// <summary>The primary latencies, without their periods.</summary>
     public static string[] Deciding(ScenarioResult result) => [.. result.Decides.Select(PeriodMetrics.Plain)
         .Where(PeriodMetrics.IsLatency).Distinct()];
 
-    /// <summary>The primary latencies, or else the medians to finality and to the seal: those of clients, unless there
-    /// are none or a release changes only processing times.</summary>
+    /// <summary>The primary latencies, or else the median times to finality and to the seal. Those are of transactions, unless none were measured or a release changes only processing times; then they are of blocks.</summary>
     public static string[] Latencies(ScenarioResult result)
     {
         if (Deciding(result) is [_, ..] named) return named;
         bool isOfBlocks = ChangesOnlyProcessing(result), isUndisturbed = SamplePeriods.AreWholeRuns(result);
-        return [.. (!isOfBlocks && OfClients.Any(IsMeasured) ? OfClients : OfBlocks).Where(IsMeasured)];
+        string[] medians = !isOfBlocks && OfClients.Any(IsMeasured) ? OfClients : OfBlocks;
+        return [.. medians.Where(IsMeasured)];
 
         bool IsMeasured(string latency) => result.Samples.SelectMany(sample => sample.Runs)
             .Any(run => isUndisturbed ? run[latency] is not null
@@ -58,6 +62,7 @@ internal static class LatencySubject
         return [.. Deciding(result).Append(FinalityTimes.P50.Name).Union(latencies)];
     }
 
+    /// <summary>Whether a release changes only processing times. The first measure of its impact is then the blocks' finalization time.</summary>
     private static bool ChangesOnlyProcessing(ScenarioResult result) =>
         result.Divergence?.Arms.Select(arm => arm.Impact?.Measures.FirstOrDefault()?.Name)
             .FirstOrDefault(name => name is not null) is RolloutImpact.Finality;

@@ -69,7 +69,7 @@ public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms
     /// <summary>The name of each set's mechanism.</summary>
     internal Dictionary<string, string> MechanismOf { get; init; } = [];
 
-    /// <summary>Those of the <see cref="Assumptions"/> that the answer has under that heading.</summary>
+    /// <summary>The <see cref="Assumptions"/> that the Answer itself lists.</summary>
     internal IReadOnlyList<string> Summarized { get; init; } = [];
 
     /// <summary>The other assumptions, for the details.</summary>
@@ -90,11 +90,18 @@ public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms
     internal MechanismResult Current =>
         Mechanisms.FirstOrDefault(mechanism => mechanism.InFlowGo == FlowGoSupport.Yes, Mechanisms[0]);
 
-    internal MechanismResult? Repair => Current.With(OrderingOutcome.Diverges).Length == 0 ? null : Mechanisms
-        .Where(IsAlwaysSafe).OrderByDescending(mechanism => mechanism.Strategy == Current.Strategy)
-        .ThenBy(mechanism => mechanism.Assumes.Count).FirstOrDefault();
+    /// <summary>The mechanism that <see cref="SmallestRepair"/> names.</summary>
+    internal MechanismResult? Repair
+    {
+        get
+        {
+            if (Current.With(OrderingOutcome.Diverges).Length == 0) return null;
+            return Mechanisms.Where(IsAlwaysSafe).OrderByDescending(mechanism => mechanism.Strategy == Current.Strategy)
+                .ThenBy(mechanism => mechanism.Assumes.Count).FirstOrDefault();
+        }
+    }
 
-    /// <summary>An order that was not simulated is not known to be safe.</summary>
+    /// <summary>Whether every ordering was simulated, and none made the node diverge or get stuck.</summary>
     private static bool IsAlwaysSafe(MechanismResult mechanism) => Ordering.All.Count
         == mechanism.Orderings.Count(result => result.Outcome is OrderingOutcome.Correct or OrderingOutcome.Stops);
 }

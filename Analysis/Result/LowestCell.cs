@@ -7,14 +7,14 @@ namespace FlowSim.Analysis.Result;
 /// <summary>The cell of a sweep with the lowest estimate of the first primary metric, or the highest if that is better.
 /// </summary>
 /// <param name="Ties">The number of other cells with the same estimate.</param>
-/// <param name="Own">The cell with the scenario's own values; null if it is none, or has no estimate.</param>
-/// <param name="Change">The paired difference from that cell; null if it was not tested.</param>
+/// <param name="Own">The cell with the values that the scenario has outside its sweep; null if no cell has them, or that cell has no estimate.</param>
+/// <param name="Change">The paired difference of <paramref name="Cell"/> from <paramref name="Own"/>; null if it was not tested.</param>
 internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties, MetricEstimate? Own, Contrast? Change)
 {
-    /// <summary>With fewer cells, the verdict says the same.</summary>
+    /// <summary>With fewer cells, naming the best would only repeat the verdict.</summary>
     public const int MinCells = 3;
 
-    /// <summary>Null if the cells are few, all have one value, or none has an uncensored one.</summary>
+    /// <summary>Finds the best cell under the first condition with estimates; null if the cells are few, all have one value, or all are censored.</summary>
     public static LowestCell? Of(ScenarioResult result, StudyComparison comparison, Lazy<string?>? ownCell)
     {
         string[] swept = [.. result.Sets.Where(set => result.LevelsOf(set).Any())];
@@ -23,16 +23,15 @@ internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties,
         MetricEstimate[] cells = result.Conditions.Select(MeasuredUnder)
             .FirstOrDefault(estimates => estimates.Length > 0, []);
         bool isHighest = MetricCatalogue.Named(metric).Criterion.IsHigherGood is true;
-        MetricEstimate[] lowest = [.. cells
-            .Where(estimate => estimate.Compared!.Censoring is CensoringKind.None)
-            .GroupBy(estimate => estimate.Compared!.Value)
-            .MinBy(same => isHighest ? -same.Key : same.Key)?.ToArray() ?? []];
+        var uncensoredByValue = cells.Where(estimate => estimate.Compared!.Censoring is CensoringKind.None)
+            .GroupBy(estimate => estimate.Compared!.Value);
+        MetricEstimate[] lowest = uncensoredByValue.MinBy(same => isHighest ? -same.Key : same.Key)?.ToArray() ?? [];
         if (lowest is [] || lowest.Length == cells.Length) return null;
 
         MetricEstimate? own = cells.FirstOrDefault(estimate => estimate.Set == ownCell?.Value);
         MetricEstimate cell = lowest.FirstOrDefault(estimate => estimate == own, lowest[0]);
         Contrast? change = own is null ? null : Contrast
-            .Between(comparison.Variants, cell.Set, own.Set, study => study.Metrics.Take(study.Decisive))
+            .Between(comparison.Variants, cell.Set, own.Set, study => study.Deciding)
             .FirstOrDefault(contrast => (contrast.Metric, contrast.Condition) == (metric, cell.Condition));
         return new LowestCell(cell, isHighest, lowest.Length - 1, own, change);
 

@@ -40,7 +40,7 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// <summary>The number of censored runs, if they affect the value.</summary>
     public int CensoredRuns { get; init; }
 
-    /// <inheritdoc cref="Estimate.Never"/>
+    /// <summary>For a latency quantile that falls on refused or lost transactions, the median run's counts of them.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal EndlessWaits? Never { get; init; }
 
@@ -50,14 +50,14 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     internal IntervalEstimate Between(SetEstimate set, SetEstimate reference) =>
         this with { IsEndless = Value != 0 && (set.Estimate?.Never ?? reference.Estimate?.Never) is not null };
 
-    /// <summary>
-    /// Converts a metric's estimate. Unlike <c>OfLimited</c>, drops the confidence interval of a mean failure count.
-    /// </summary>
-    internal static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric) => estimate is null ? null
-        : metric.IsWindowMetric
-            ? Of(estimate, metric.Unit is "share" ? Statistic.Share : Statistic.Mean, Estimate.Confidence)
-        : metric.CountsCases ? Of(estimate, Statistic.Mean, level: null)
-        : Of(estimate, Statistic.Median, Median.Confidence);
+    /// <summary>Converts a metric's estimate. Unlike <see cref="OfLimited"/>, it drops the confidence interval of a mean failure count.</summary>
+    internal static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric)
+    {
+        if (estimate is null) return null;
+        if (metric.IsWindowMetric)
+            return Of(estimate, metric.Unit is "share" ? Statistic.Share : Statistic.Mean, Estimate.Confidence);
+        return metric.CountsCases ? Of(estimate, Statistic.Mean, level: null) : OfMedian(estimate);
+    }
 
     /// <summary>A share with its 95% interval.</summary>
     internal static IntervalEstimate? OfShare(Estimate? share) =>
@@ -76,7 +76,8 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
 
     private static IntervalEstimate Of(Estimate estimate, Statistic statistic, double? level)
     {
-        double? low = level is null ? null : Finite(estimate.Low), high = level is null ? null : Finite(estimate.High);
+        double? low = level is null ? null : Finite(estimate.Low);
+        double? high = level is null ? null : Finite(estimate.High);
         return new IntervalEstimate(estimate.Value, statistic, estimate.N)
         {
             Low = low,
@@ -155,11 +156,13 @@ public sealed record RateResult(int Events, int Total, IntervalEstimate? Share)
     /// <summary>Censored observations without an event. If there are any, the share is a lower bound.</summary>
     public int Censored { get; init; }
 
-    internal static RateResult Of(Frequency frequency) =>
-        new(frequency.Events, frequency.Total, IntervalEstimate.OfShare(frequency.Rate) is { } share
-            ? share with { Censoring = frequency.Censored > 0 ? CensoringKind.AtLeast : CensoringKind.None }
-            : null)
-        { Censored = frequency.Censored };
+    internal static RateResult Of(Frequency frequency)
+    {
+        IntervalEstimate? share = IntervalEstimate.OfShare(frequency.Rate);
+        CensoringKind censoring = frequency.Censored > 0 ? CensoringKind.AtLeast : CensoringKind.None;
+        if (share is not null) share = share with { Censoring = censoring };
+        return new(frequency.Events, frequency.Total, share) { Censored = frequency.Censored };
+    }
 
     /// <summary>A rate of cases as reports print it; null for none.</summary>
     internal static RateResult? Of(KindRate? rate) => rate is null ? null
@@ -207,24 +210,24 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     /// <summary>Whether <see cref="Worst"/> is only a bound, because its run halted or ended first.</summary>
     public CensoringKind WorstCensoring { get; init; }
 
-    /// <inheritdoc cref="RareBreach.Symptoms"/>
+    /// <summary>For a limit on symptoms, the symptoms that the set has.</summary>
     internal IReadOnlyList<SharedSymptom> Symptoms { get; init; } = [];
 
-    /// <summary>What <c>Limit</c> puts into words; null if a caller gave only the words.</summary>
+    /// <summary>The limit behind the text in <c>Limit</c>; null if a library caller gave only the text.</summary>
     internal SetLimit? Source { get; init; }
 
     /// <summary>The limit with a share in percent, like the value beside it.</summary>
     internal string InPercent => Source?.TextOf(inPercent: true) ?? Limit;
 
-    /// <inheritdoc cref="SetLimit.Quantity"/>
     internal MetricDefinition Quantity => Source?.Quantity ?? MetricCatalogue.Named(Metric);
 
+    /// <summary>One result for each limit and condition that a set's estimate may break, or that some of its runs break; the worst first.</summary>
     internal static IEnumerable<LimitResult> FindAll(SetStanding set) =>
         from at in set.Breaches.Select(candidate => (candidate.Limit, candidate.Condition))
             .Union(set.Rare.Select(rareBreach => (rareBreach.Limit, rareBreach.Condition)))
         let breach = set.Breaches.FirstOrDefault(candidate => (candidate.Limit, candidate.Condition) == at)
         let rare = set.Rare.FirstOrDefault(rareBreach => (rareBreach.Limit, rareBreach.Condition) == at)
-        let state = breach is null ? LimitState.Met : breach.IsSignificant ? LimitState.Broken : LimitState.Unconfirmed
+        let state = StateOf(breach?.IsSignificant)
         let limit = at.Limit with { In = [], NotIn = [], Set = null }
         orderby state descending
         select new LimitResult(set.Set, at.Condition, limit.Limit.Metric.Name, limit.Text, state)
@@ -237,4 +240,12 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
             WorstCensoring = rare?.Worst.Censoring ?? CensoringKind.None,
             Symptoms = rare?.Symptoms ?? [],
         };
+
+    /// <param name="isBreachSignificant">Null if the estimate has no breach.</param>
+    private static LimitState StateOf(bool? isBreachSignificant) => isBreachSignificant switch
+    {
+        null => LimitState.Met,
+        false => LimitState.Unconfirmed,
+        true => LimitState.Broken,
+    };
 }

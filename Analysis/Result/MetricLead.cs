@@ -4,7 +4,7 @@ namespace FlowSim.Analysis.Result;
 
 /// <summary>The set that leads in one deciding metric under one condition.</summary>
 /// <param name="Rivals">Its comparisons with the other eligible sets, the best of them first.</param>
-/// <param name="RuledOut">Those with the sets that cannot lead.</param>
+/// <param name="RuledOut">Its comparisons with the sets that cannot lead.</param>
 internal sealed record MetricLead(
     string Metric, string Condition, string Set, IReadOnlyList<Contrast> Rivals, IReadOnlyList<Contrast> RuledOut)
 {
@@ -15,19 +15,19 @@ internal sealed record MetricLead(
     /// <summary>The comparisons with the eligible sets that it does not beat.</summary>
     public IEnumerable<Contrast> Ties => Rivals.Where(contrast => !IsWin(contrast));
 
-    /// <summary>Chooses the first unbeaten set that beats the baseline, or else any set. So a noisy estimate hides no
-    /// verdict. Null if no two sets are compared.</summary>
-    /// <param name="eligible">In the order of their estimates, the best first.</param>
-    /// <param name="between">Compares a set with another; null if the metric does not.</param>
+    /// <summary>Chooses the leader; null if no two sets are compared. Among the unbeaten sets it prefers one that beats the baseline, and then one that beats any eligible set, so that a noisy estimate cannot hide a verdict.</summary>
+    /// <param name="eligible">The sets that may lead, the best estimate first.</param>
+    /// <param name="between">Compares a set with another; null if the metric does not compare them.</param>
     public static MetricLead? Of(
         string[] eligible, string[] ruledOut, string baseline, Func<string, string, Contrast?> between)
     {
         string[] all = [.. eligible, .. ruledOut];
         IEnumerable<string> compared =
             eligible.Where(set => Versus(set, all).Any(contrast => contrast.SetValue is not null));
-        string? leader = compared.Where(set => Versus(set, [baseline]).Any(IsWin))
-            .Concat(compared.Where(set => Versus(set, eligible).Any(IsWin))).Concat(compared)
-            .FirstOrDefault(IsUnbeaten) ?? compared.FirstOrDefault();
+        IEnumerable<string> beatingBaseline = compared.Where(set => Versus(set, [baseline]).Any(IsWin));
+        IEnumerable<string> beatingAny = compared.Where(set => Versus(set, eligible).Any(IsWin));
+        string? leader = beatingBaseline.Concat(beatingAny).Concat(compared).FirstOrDefault(IsUnbeaten)
+            ?? compared.FirstOrDefault();
         if (leader is null) return null;
         Contrast[] rivals = [.. Versus(leader, eligible)], others = [.. Versus(leader, ruledOut)];
         Contrast first = rivals.Concat(others).First();

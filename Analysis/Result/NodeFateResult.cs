@@ -3,18 +3,19 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>A node's fate in one run, as result.json has it. Times are real seconds, and null for what did not happen.
-/// </summary>
-/// <param name="CatchUpSeconds">Also null under time compression, with which a node misses fewer blocks.</param>
+/// <summary>What became of a node after it went offline, was restored or joined in one run, as result.json has it. Times are in real seconds, also under time compression, and null for what did not happen.</summary>
+/// <param name="CatchUpSeconds">The time from its return until it caught up. Null under time compression, with which a node misses fewer blocks.</param>
 /// <param name="SwitchSeconds">When it became a member, or ceased to be one.</param>
 internal sealed record NodeFateResult(ulong Seed, string Node, Role Role, FateKind Kind, FateEnding Ending,
     bool IsRandom, double? BackSeconds, double? CatchUpSeconds, double? DivergedSeconds, double? SwitchSeconds)
 {
     public static IEnumerable<NodeFateResult> FindAll(Measurement run) =>
         from fate in run.Health?.Nodes ?? []
+        // A fate has an end time only if the node caught up or diverged.
         let divergedAt = fate.CatchUp is null ? fate.EndedAt : null
+        let isCompressed = run.Clock is not null
         select new NodeFateResult(run.Key.Seed, fate.Node, fate.Role, fate.Kind, fate.Ending, fate.IsRandom,
-            Seconds(run, fate.BackAt), run.Clock is null ? fate.CatchUp?.TotalSeconds : null, Seconds(run, divergedAt),
+            Seconds(run, fate.BackAt), isCompressed ? null : fate.CatchUp?.TotalSeconds, Seconds(run, divergedAt),
             Seconds(run, fate.SwitchedAt));
 
     private static double? Seconds(Measurement run, SimTime? simulated) =>

@@ -1,9 +1,9 @@
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The whole nodes that a share selects, and the number of its candidates.</summary>
+/// <summary>How many nodes a share such as <c>30%</c> selects after rounding, out of how many candidates.</summary>
 internal sealed record NodeShare(int Count, int Total)
 {
-    /// <summary>From 0 to 1, with the digits of <see cref="Percent"/>.</summary>
+    /// <summary>The share from 0 to 1, rounded to 0.1%, or to 0.01% among more than 1000 nodes.</summary>
     public double Value => Math.Round((double)Count / Total, Total > 1000 ? 4 : 3);
 
     public string Percent => FormattableString.Invariant($"{100 * Value:0.##}%");

@@ -54,8 +54,7 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
     /// <summary>The roles whose results depend on the execution rules.</summary>
     internal static IReadOnlyList<Role> Roles { get; } = [Role.Execution, Role.Verification];
 
-    /// <summary>Every distinct ordering, in canonical form. They follow the order of their enums, and so do the sets
-    /// of a study.</summary>
+    /// <summary>Every distinct ordering in canonical form, sorted by role, event, time and state. A study's sets have the same order.</summary>
     internal static IReadOnlyList<Ordering> All { get; } =
     [
         .. from role in Roles
@@ -72,11 +71,15 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
     /// The name in the study grid, such as <c>restore-after-activation-from-before-activation-new</c>. Only names for
     /// <c>OrderingEvent.None</c> include the role.
     /// </summary>
-    public string Name => string.Join('-', ((string?[])
-    [
-        NameOf(Event), Event == OrderingEvent.None ? NameOf(Role) : NameOf(Time),
-        State == Time ? null : $"from-{NameOf(State)}", IsImageNew ? "new" : "old",
-    ]).OfType<string>());
+    public string Name
+    {
+        get
+        {
+            string when = Event == OrderingEvent.None ? NameOf(Role) : NameOf(Time);
+            string from = State == Time ? "" : $"-from-{NameOf(State)}";
+            return $"{NameOf(Event)}-{when}{from}-{(IsImageNew ? "new" : "old")}";
+        }
+    }
 
     /// <summary>The member of <see cref="All"/> that an event belongs to.</summary>
     /// <param name="role">Execution or verification.</param>
@@ -93,13 +96,15 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
             PeriodOf(stateAt, announcement, activation)).Canonical();
     }
 
-    internal static UpgradePeriod PeriodOf(SimTime time, SimTime announcement, SimTime activation) =>
-        time >= activation ? UpgradePeriod.AfterActivation
-        : time >= announcement ? UpgradePeriod.BeforeActivation
-        : UpgradePeriod.BeforeAnnouncement;
+    internal static UpgradePeriod PeriodOf(SimTime time, SimTime announcement, SimTime activation)
+    {
+        if (time >= activation) return UpgradePeriod.AfterActivation;
+        return time >= announcement ? UpgradePeriod.BeforeActivation : UpgradePeriod.BeforeAnnouncement;
+    }
 
     internal static string NameOf(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
+    /// <summary>The one ordering that stands for all those that are equivalent to this one.</summary>
     private Ordering Canonical() => this switch
     {
         // Without an event, time and state are irrelevant.

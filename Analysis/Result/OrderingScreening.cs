@@ -8,8 +8,11 @@ namespace FlowSim.Analysis.Result;
 public sealed record NodeRange(int Min, int Max, int Of)
 {
     /// <summary>For instance <c>5 or 6 of 6</c>.</summary>
-    public override string ToString() => Min == Max ? Invariant($"{Min} of {Of}")
-        : Invariant($"{Min} {(Max == Min + 1 ? "or" : "to")} {Max} of {Of}");
+    public override string ToString()
+    {
+        if (Min == Max) return Invariant($"{Min} of {Of}");
+        return Invariant($"{Min} {(Max == Min + 1 ? "or" : "to")} {Max} of {Of}");
+    }
 }
 
 /// <summary>Why stratifying operator schedules by event ordering does not improve a strategy's estimates.</summary>
@@ -51,10 +54,7 @@ public sealed record ScreenedStratum(NodeRange LostNodes, int Schedules, double 
         new(Schedules, risk?.Events ?? 0, risk?.Runs ?? 0) { Unknown = risk?.ForkedRuns + risk?.UnfinishedRuns ?? 0 };
 }
 
-/// <summary>
-/// The result of screening: operator schedules, stratified by how many execution nodes are predicted
-/// to diverge or get stuck.
-/// </summary>
+/// <summary>The result of screening: many random operator schedules (when nodes restart, are restored or join) are drawn without simulating them, and stratified by how many execution nodes they are predicted to make diverge or get stuck.</summary>
 /// <param name="Strategy">The strategy under which the prediction is made; null if screening helps no strategy.</param>
 /// <param name="Schedules">The number of schedules screened to estimate the weights.</param>
 /// <param name="Strata">In descending order of lost nodes.</param>
@@ -80,8 +80,9 @@ public sealed record OrderingScreening(string? Strategy, int Schedules, IReadOnl
         for (int min = nodes; min >= 0; min--)
         {
             (count, left) = (count + schedules[min], left - schedules[min]);
-            if (min > 0 && (count < MinSchedules || left < MinSchedules || strata.Count == MaxStrata - 1))
-                continue;
+            bool isTooSmall = count < MinSchedules || left < MinSchedules;
+            bool isLastStratum = strata.Count == MaxStrata - 1;
+            if (min > 0 && (isTooSmall || isLastStratum)) continue;
             strata.Add(ScreenedStratum.Of(new NodeRange(min, max, nodes), count, all));
             (max, count) = (min - 1, 0);
         }

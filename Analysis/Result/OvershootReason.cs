@@ -18,7 +18,7 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
     /// Asking it of all pairs would let one unusual seed remove it.</remarks>
     private const double MinSeeds = 0.75;
 
-    /// <summary>That of the first condition that has one. Null unless the recovery time decides.</summary>
+    /// <summary>The reason under the first condition that has one; null if none has, or the recovery time is not a primary metric.</summary>
     public static OvershootReason? Find(ScenarioResult result)
     {
         if (result is not { Subject: AnswerSubject.Metrics, Curve: null, Decision: { } decision }) return null;
@@ -34,8 +34,10 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
         SetRecovery? first = sets.Where(recovery => decision.PlaceOf(recovery.Set).IsEligible)
             .MinBy(recovery => recovery.Time.Value);
         if (first is not { Time.Censoring: CensoringKind.None, Overshoot.Censoring: CensoringKind.None }) return null;
-        SetRecovery? later = first.Set == result.Sets[0] ? sets.MaxBy(recovery => recovery.Time.Value)
-            : Array.Find(sets, recovery => recovery.Set == result.Sets[0]);
+        string baseline = result.Sets[0];
+        SetRecovery? later = first.Set == baseline
+            ? sets.MaxBy(recovery => recovery.Time.Value)
+            : Array.Find(sets, recovery => recovery.Set == baseline);
         if (later is null || !IsSooner(result, first.Set, later.Set, condition)) return null;
         if (sets.Any(recovery => sets.Any(other => Contradicts(other, recovery)))) return null;
 
@@ -44,8 +46,7 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
         return holds ? new OvershootReason(condition, first, later) : null;
     }
 
-    /// <summary>Whether there is an order to explain: a significant difference, whose median exceeds the margin.
-    /// </summary>
+    /// <summary>Whether a set recovers sooner than another: significantly or likely, and in the median by more than the margin.</summary>
     private static bool IsSooner(ScenarioResult result, string set, string other, string condition)
     {
         Contrast? contrast = result.Find(Recovery.Time.Name, set, condition)?.VersusBaseline
@@ -78,7 +79,7 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
 internal sealed record SetRecovery(string Set, IReadOnlyList<Measurement> Runs, IntervalEstimate Time,
     IntervalEstimate Overshoot, double CatchUpSeconds)
 {
-    /// <summary>Null unless every run has recorded all three.</summary>
+    /// <summary>Takes the medians; null unless every run has its recovery time, overshoot and catch-up time.</summary>
     public static SetRecovery? Measure(ScenarioResult result, string set, string condition)
     {
         IReadOnlyList<Measurement>? runs = result.SamplesOf(set)

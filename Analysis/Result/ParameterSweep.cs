@@ -7,16 +7,16 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Sets">The swept sets, the lowest value first.</param>
 internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
 {
-    /// <summary>The neighbouring sets that meet the limits, ordered towards any value that breaks one.</summary>
+    /// <summary>The consecutive sets that meet the limits. They ascend if a higher value breaks a limit, and otherwise descend.</summary>
     public IReadOnlyList<string> Range { get; private init; } = [];
 
-    /// <summary>The ends of the range towards a broken limit; without one, those that are not the baseline.</summary>
+    /// <summary>The ends of that range beyond which a value breaks a limit. If no value does, the ends that are not the baseline.</summary>
     public IReadOnlyList<string> Thresholds { get; private init; } = [];
 
-    /// <summary>What the thresholds cost.</summary>
+    /// <summary>The drawbacks of the thresholds, each against the set that <see cref="ReferenceFor"/> gives.</summary>
     public IReadOnlyList<Drawback> Costs { get; private init; } = [];
 
-    /// <summary>Adds the sweep and the costs of its thresholds to a result that has one.</summary>
+    /// <summary>Adds the sweep and the costs of its thresholds to a result, if its sets sweep exactly one numeric parameter.</summary>
     public static ScenarioResult AddedTo(ScenarioResult result, StudyComparison comparison)
     {
         FactorLevel[] levels = [.. result.Sets.SelectMany(result.LevelsOf)];
@@ -35,7 +35,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
         Drawback[] costs = [.. sweep.Thresholds.SelectMany(set => CostsOf(set, sweep.ReferenceFor(set, result)))];
         result = result with { Sweep = sweep with { Costs = costs } };
 
-        // The stored drawbacks are those of the leaders, and of the last value before a broken limit.
+        // Besides the leaders' drawbacks, the result lists those of the last value before a broken limit.
         return swept.Any(BreaksLimit) ? result with { Drawbacks = [.. result.Drawbacks.Union(costs)] } : result;
 
         bool BreaksLimit(string set) => decision.PlaceOf(set).IsRuledOut
@@ -70,16 +70,16 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
         string[] below = [.. Sets.TakeWhile(set => set != start).Reverse()];
         string[] above = [.. Sets.SkipWhile(set => set != start).Skip(1)];
         string[] rising = [.. below.TakeWhile(meeting.Contains).Reverse(), start, .. above.TakeWhile(meeting.Contains)];
-        (string End, string? Beyond)[] sides = [(rising[0], FirstRuledOut(below)), (rising[^1], FirstRuledOut(above))];
-        bool isFalling = sides[1].Beyond is null;
-        bool isOpen = sides.All(side => side.Beyond is null);
+        bool breaksBelow = below.Any(IsRuledOut), breaksAbove = above.Any(IsRuledOut);
+        (string End, bool BreaksBeyond)[] sides = [(rising[0], breaksBelow), (rising[^1], breaksAbove)];
+        bool isOpen = !breaksBelow && !breaksAbove;
         return this with
         {
-            Range = isFalling ? [.. Enumerable.Reverse(rising)] : rising,
-            Thresholds = [.. sides.Where(side => isOpen ? side.End != baseline : side.Beyond is not null)
+            Range = breaksAbove ? rising : [.. Enumerable.Reverse(rising)],
+            Thresholds = [.. sides.Where(side => isOpen ? side.End != baseline : side.BreaksBeyond)
                 .Select(side => side.End).Distinct()],
         };
 
-        string? FirstRuledOut(string[] outwards) => Array.Find(outwards, set => decision.PlaceOf(set).IsRuledOut);
+        bool IsRuledOut(string set) => decision.PlaceOf(set).IsRuledOut;
     }
 }

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The rates of a divergence result as estimates of metrics, which the scenario need not name.</summary>
+/// <summary>Gives the divergence rates that reports print the form of metric estimates, so that they can be looked up like any metric even if the scenario does not name them.</summary>
 internal static class PrintedRates
 {
     private static readonly ListIndex<DivergenceArm, (string, string)> ByName = new(arm => (arm.Scenario, arm.Set));
@@ -14,13 +14,12 @@ internal static class PrintedRates
     /// <param name="condition">Null for the base case.</param>
     public static DivergenceArm? ArmOf(ScenarioResult result, string set, string? condition)
     {
-        string scenario = condition is null || condition == result.Conditions[0]
-            ? result.Scenario
-            : $"{result.Scenario}@{condition}";
+        bool isBaseCase = condition is null || condition == result.Conditions[0];
+        string scenario = isBaseCase ? result.Scenario : $"{result.Scenario}@{condition}";
         return result.Divergence is { Arms: var arms } ? ByName.Find(arms, (scenario, set)).FirstOrDefault() : null;
     }
 
-    /// <summary>The estimate of a metric that runs have only on request; null if nothing was counted.</summary>
+    /// <summary>The estimate of a metric that runs record only if the scenario names it; null for other metrics, or if nothing was counted.</summary>
     public static MetricEstimate? Find(ScenarioResult result, string metric, string set, string? condition)
     {
         if (!MetricCatalogue.IsOnRequest(metric) || ArmOf(result, set, condition) is not { } arm) return null;
@@ -54,7 +53,11 @@ internal static class PrintedRates
             ? RatioOfSums.Compute(arm.Find(rate)) : ShareOf(arm, metric.Name);
     }
 
-    private static Estimate? ShareOf(DivergenceArm arm, string metric) => CountOf(arm, metric) is not { } count ? null
-        : RatioOfSums.Compute(count,
-            isZero: RateMetrics.RoleOfShare(metric) is { } role && arm.Find(role)!.ByConstruction is not null);
+    private static Estimate? ShareOf(DivergenceArm arm, string metric)
+    {
+        if (CountOf(arm, metric) is not { } count) return null;
+        bool isZeroByConstruction =
+            RateMetrics.RoleOfShare(metric) is { } role && arm.Find(role)!.ByConstruction is not null;
+        return RatioOfSums.Compute(count, isZeroByConstruction);
+    }
 }

@@ -43,29 +43,39 @@ internal static class Qualification
     public static Qualifier[] OfStudy(bool isBiased, bool isInFlowGo) =>
         Present((Qualifier.CompressionBias, isBiased), (Qualifier.NotInFlowGo, !isInFlowGo));
 
-    /// <summary>The qualifier of a set's value that comes from critical chunks.</summary>
-    public static Qualifier[] OfRisk(ScenarioResult? result, string set, string? condition, string? metric) =>
-        Present((Qualifier.ByCriticalChunks, metric is not null && result?.HaltRisk?.Arms.Any(arm =>
-            (arm.Set, arm.Condition) == (set, condition ?? result.Conditions[0]) && arm.Estimates(metric)) == true));
+    /// <summary><see cref="Qualifier.ByCriticalChunks"/> if a set's value of a metric is estimated that way; otherwise none.</summary>
+    public static Qualifier[] OfRisk(ScenarioResult? result, string set, string? condition, string? metric)
+    {
+        if (metric is null || result?.HaltRisk is not { } risk) return [];
+        bool isEstimated = risk.Arms.Any(arm =>
+            (arm.Set, arm.Condition) == (set, condition ?? result.Conditions[0]) && arm.Estimates(metric));
+        return isEstimated ? [Qualifier.ByCriticalChunks] : [];
+    }
 
     /// <summary>Adds the study's caveats, such as compression bias, to every estimate of a result.</summary>
-    public static ScenarioResult Applied(ScenarioResult result) => result with
+    public static ScenarioResult Applied(ScenarioResult result)
     {
-        Estimates = [.. result.Estimates.Select(estimate => estimate with
-        {
-            OfStudy = [.. OfStudy(IsBiased(result.TimeCompression, MetricCatalogue.Named(estimate.Metric)),
-                result.IsInFlowGo(estimate.Set)), .. OfRisk(result, estimate.Set, estimate.Condition, estimate.Metric)],
-        })],
-    };
+        return result with { Estimates = [.. result.Estimates.Select(Qualified)] };
 
-    /// <summary>
-    /// Whether time compression may bias a metric. Durations and losses may be biased, because the times of the
-    /// protocol and of its clients are never compressed.
-    /// </summary>
-    public static bool IsBiased(TimeCompression? compression, MetricDefinition metric) => compression is not null
-        && (compression.ExceedsRule || (metric.Unit is "s" && metric != WindowMetrics.FinalizationStall)
-            || metric == WindowMetrics.IncorrectSeal || metric == WindowMetrics.HaltOrIncorrectSeal
-            || LossMetrics.CountsFailures(metric));
+        MetricEstimate Qualified(MetricEstimate estimate)
+        {
+            bool isBiased = IsBiased(result.TimeCompression, MetricCatalogue.Named(estimate.Metric));
+            Qualifier[] ofStudy = OfStudy(isBiased, result.IsInFlowGo(estimate.Set));
+            Qualifier[] ofRisk = OfRisk(result, estimate.Set, estimate.Condition, estimate.Metric);
+            return estimate with { OfStudy = [.. ofStudy, .. ofRisk] };
+        }
+    }
+
+    /// <summary>Whether time compression may bias a metric. Durations and losses may be biased, because the times of the protocol and of its clients are never compressed. Any metric may be if the factor exceeds the study's limit.</summary>
+    public static bool IsBiased(TimeCompression? compression, MetricDefinition metric)
+    {
+        if (compression is null) return false;
+        // A finalization stall is converted to real time.
+        bool isDuration = metric.Unit is "s" && metric != WindowMetrics.FinalizationStall;
+        bool countsIncorrectSeals =
+            metric == WindowMetrics.IncorrectSeal || metric == WindowMetrics.HaltOrIncorrectSeal;
+        return compression.ExceedsRule || isDuration || countsIncorrectSeals || LossMetrics.CountsFailures(metric);
+    }
 
     private static Qualifier[] Present(params (Qualifier Qualifier, bool Applies)[] all) =>
         [.. all.Where(entry => entry.Applies).Select(entry => entry.Qualifier)];

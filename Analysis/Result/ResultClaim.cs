@@ -2,8 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The sections of a summary, in their order. The first four are the Answer. result.json has the names.
-/// </summary>
+/// <summary>The sections of a report's summary, in their order. The first four make up the Answer. result.json stores these names.</summary>
 internal enum Section : byte
 {
     /// <summary>The answer to what the file asks.</summary>
@@ -15,7 +14,7 @@ internal enum Section : byte
     /// <summary>What happened in the runs.</summary>
     Outcomes,
 
-    /// <summary>Why it happened, and what the lines above must not be quoted without.</summary>
+    /// <summary>Why it happened, and the caveats that must accompany the lines above.</summary>
     Reasons,
     Assumptions,
     Details,
@@ -23,10 +22,10 @@ internal enum Section : byte
     Notes,
 }
 
-/// <summary>A claim of the answer as result.json has it.</summary>
+/// <summary>One sentence of a report's summary, with its section, as result.json has it.</summary>
 internal sealed record ResultClaim(Section Section, string Sentence)
 {
-    /// <summary>The sets that the verdict speaks well of. Only its first claim has them.</summary>
+    /// <summary>The sets that the verdict favours; empty except in the verdict's first claim.</summary>
     public IReadOnlyList<string> Sets { get; init; } = [];
 
     /// <summary>The label of its row in Assumptions; null for other claims.</summary>

@@ -53,11 +53,11 @@ internal sealed record CauseNode(string Name, string State, string? Image);
 /// <param name="Condition">The condition or model variant; null for the base case.</param>
 public sealed record FindingScope(string? Set = null, string? Condition = null)
 {
-    /// <inheritdoc cref="ResultProblem.Stratum"/>
+    /// <summary>The stratum of the runs; null unless seeds are stratified on a rare cause of divergence.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Stratum? Stratum { get; init; }
 
-    /// <inheritdoc cref="ResultProblem.LostNodes"/>
+    /// <summary>The stratum's range of execution nodes predicted to diverge or get stuck; null unless stratified by orderings.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NodeRange? LostNodes { get; init; }
 }
@@ -90,14 +90,13 @@ public sealed record FindingEvidence(int? Runs = null, int? OfRuns = null)
 /// <summary>The runs of one set under one condition, in which detectors look for findings.</summary>
 internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement> Runs)
 {
-    /// <summary>Charts merge the runs' switchovers into bands, for which a sample of the timelines will do. Its size is
-    /// a convention.</summary>
+    /// <summary>The number of runs whose epoch switchovers are kept. Charts merge those into bands, for which a sample of the runs will do.</summary>
     private const int MaxTimelines = 20;
 
     private static readonly DurationHistogram NoFinality = new();
     private static readonly ViewSeries NoViews = new(1, []);
 
-    /// <summary>A field would change the record's equality, and outlive a change of <c>Runs</c>.</summary>
+    /// <summary>Caches <see cref="Symptoms"/>. An instance field would change the record's equality, and be stale in a copy with other <c>Runs</c>.</summary>
     private static readonly ConditionalWeakTable<IReadOnlyList<Measurement>, IReadOnlyList<SharedSymptom>> Judged = [];
 
     /// <summary>The symptoms of these runs, most severe first.</summary>
@@ -109,11 +108,13 @@ internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement>
     /// <summary>Groups runs by set. Drops their view series, because a result outlives the run records.</summary>
     /// <param name="condition">Their condition; null for the base case.</param>
     public static IEnumerable<ScopedRuns> Group(IEnumerable<Measurement> runs, string? condition) =>
-        runs.GroupBy(run => run.Key.Set).Select(set => new ScopedRuns(
-            new FindingScope(set.Key, condition),
-            [.. set.Select(run => run with { Finality = NoFinality, Views = NoViews, Course = null })])
+        from set in runs.GroupBy(run => run.Key.Set)
+        select new ScopedRuns(new FindingScope(set.Key, condition), [.. set.Select(WithoutSeries)])
         {
             Switchovers = [.. set.Take(MaxTimelines).SelectMany(run => RecordedTimeline.Of(run.Course)?.Events ?? [])
                 .Where(entry => entry.Kind is TimelineEventKind.Switchover)],
-        });
+        };
+
+    private static Measurement WithoutSeries(Measurement run) =>
+        run with { Finality = NoFinality, Views = NoViews, Course = null };
 }

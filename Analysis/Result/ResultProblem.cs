@@ -2,8 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>What went wrong. A result lists its problems in this order. The numbers are released, so new kinds come
-/// last.</summary>
+/// <summary>What went wrong. A result lists its problems in this order. Released builds expose the members' numeric values, so add new kinds at the end.</summary>
 public enum ProblemKind
 {
     /// <summary>FlowSim violated an invariant or was not reproducible.</summary>
@@ -98,7 +97,7 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NodeRange? LostNodes { get; init; }
 
-    /// <summary>The exit code's status if its runs are selected. A halt that the scenario allows is ok.</summary>
+    /// <summary>The status that it gives the command, unless only unselected runs have it. A halt that the scenario allows is ok.</summary>
     public ResultStatus Status { get; init; }
 
     /// <summary>The earliest onset over the affected runs, in real time.</summary>
@@ -139,13 +138,13 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>A run that has the problem, if its measurement alone does not show that.</summary>
     internal Measures.RunKey? Example { get; init; }
 
-    /// <summary>All such runs.</summary>
+    /// <summary>All runs that have the problem, if their measurements alone do not show that.</summary>
     internal Measures.RunKey[]? Affected { get; init; }
 
-    /// <summary>The nodes that were due back, summed over runs; null for other problems.</summary>
+    /// <summary>The nodes that were offline at the end but due back, summed over runs; null for other problems.</summary>
     internal int? Nodes { get; init; }
 
-    /// <summary>Whether some of those nodes could still have diverged.</summary>
+    /// <summary>Whether some of the nodes that were due back could still have diverged.</summary>
     internal bool Censors { get; init; }
 
     /// <summary>The <c>duration</c> that avoids the problem, in seconds; null if it suggests none.</summary>
@@ -158,7 +157,7 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// </summary>
     internal bool IsUnselected { get; init; }
 
-    /// <summary>The verdict that a challenge reverses; null for other problems.</summary>
+    /// <summary>The verdict that a model variant reverses; null for other problems.</summary>
     internal SensitivityAnswer? Challenged { get; init; }
 
     /// <summary>Whether the chain did not stay live.</summary>
@@ -176,7 +175,7 @@ public sealed record ExpectationResult(string Metric, string? Set, double? Min, 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Than { get; init; }
 
-    /// <summary>Whether it bounds the metric itself, in the base case.</summary>
+    /// <summary>Whether it bounds the metric's own value in the base case, and not a change or a value under a condition.</summary>
     internal bool IsPlain => Than is null && !HasConditions;
 
     internal bool HasConditions { get; init; }

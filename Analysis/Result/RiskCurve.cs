@@ -3,14 +3,12 @@ using FlowSim.Analysis.Divergence;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The exposed starts of one swept value or time offline, or else those about equally far behind.</summary>
-/// <param name="SecondsBehind">Their median.</param>
+/// <summary>One simulated point of a <see cref="RiskCurve"/>: the exposed starts with the same swept value or time offline, or else those about equally far behind the activation.</summary>
+/// <param name="SecondsBehind">The median over those starts.</param>
 /// <param name="Censored">Starts that might still have diverged.</param>
 internal sealed record RiskBin(double SecondsBehind, Frequency Diverged, int Censored);
 
-/// <summary>The risk of an exposed start against how far the node is behind the activation: by the formula
-/// 1 − (1 − p)^chunks, and as simulated. It pools the arms that have the same release, load and view time.
-/// </summary>
+/// <summary>The risk that a node diverges after an exposed start (one that makes it apply the wrong rules), against how far it is behind the activation: by the formula 1 − (1 − p)^chunks, and as simulated. It pools the arms that have the same release, load and view time.</summary>
 /// <param name="ChunksPerBlock">The mean over the blocks that exposed processes executed.</param>
 internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IReadOnlyList<ExposedStart> Starts)
 {
@@ -49,6 +47,7 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
     /// <summary>The formula's risk.</summary>
     public double At(double secondsBehind)
     {
+        // A block has one system chunk, with its own chance of being changed, and the chunks of its collections.
         double perBlock = Sensitivity.LogOfNone(Change.SystemShare);
         if (ChunksPerBlock > 1) perBlock += (ChunksPerBlock - 1) * Sensitivity.LogOfNone(Change.Share);
         return Sensitivity.OfAny(perBlock * secondsBehind / Change.BlockSeconds);
@@ -71,7 +70,7 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
         };
     }
 
-    /// <summary>Arms that differ only in what follows a start repeat it.</summary>
+    /// <summary>Counts each start once. Arms that differ only in what follows a start all contain it.</summary>
     private static ExposedStart[] Distinct(IEnumerable<ExposedStart> starts) => [.. starts.DistinctBy(exposedStart =>
         (exposedStart.Start.Run.Seed, exposedStart.Start.Case.Node, exposedStart.Start.Case.BeganAt,
             exposedStart.SecondsBehind, exposedStart.Start.Outcome))];
@@ -84,9 +83,9 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
 
         (string? Cell, SimDuration? Offline, int? Step) MarkOf(ExposedStart start)
         {
-            if (isSwept) return (start.Cell, hasOnlyOutages ? start.Offline : null, null);
-            if (start.Offline is not null) return (null, start.Offline, null);
-            return (null, null, Steps.Count(step => step <= start.SecondsBehind));
+            if (isSwept) return (start.Cell, Offline: hasOnlyOutages ? start.Offline : null, Step: null);
+            if (start.Offline is not null) return (Cell: null, start.Offline, Step: null);
+            return (Cell: null, Offline: null, Step: Steps.Count(step => step <= start.SecondsBehind));
         }
     }
 

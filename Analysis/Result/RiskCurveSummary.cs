@@ -10,13 +10,13 @@ namespace FlowSim.Analysis.Result;
 internal sealed record RiskCurveSummary(double Share, double ChunksPerSecond, IReadOnlyList<double> Risks, int Starts,
     int Diverged, int Censored, double Expected)
 {
-    /// <summary>Seconds behind the activation.</summary>
+    /// <summary>How far behind the activation a node is, for each entry of <see cref="Risks"/>.</summary>
     public static readonly IReadOnlyList<double> Times =
         [RiskCurve.Minute, 10 * RiskCurve.Minute, RiskCurve.Hour, RiskCurve.Day];
 
     public static RiskCurveSummary Of(RiskCurve curve) => new(
-        curve.Change.Share, curve.ChunksPerSecond, [.. Times.Select(curve.At)], curve.Starts.Count,
-        curve.Starts.Count(start => start.HasDiverged),
-        curve.Starts.Count(exposedStart => exposedStart.Start.Outcome is CaseOutcome.Censored),
-        curve.Starts.Sum(start => curve.At(start.SecondsBehind)));
+        curve.Change.Share, curve.ChunksPerSecond, Risks: [.. Times.Select(curve.At)], curve.Starts.Count,
+        Diverged: curve.Starts.Count(start => start.HasDiverged),
+        Censored: curve.Starts.Count(exposedStart => exposedStart.Start.Outcome is CaseOutcome.Censored),
+        Expected: curve.Starts.Sum(start => curve.At(start.SecondsBehind)));
 }

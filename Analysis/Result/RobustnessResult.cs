@@ -13,13 +13,18 @@ namespace FlowSim.Analysis.Result;
 public sealed record RobustnessResult(
     IReadOnlyList<string> Tested, IReadOnlyList<RobustnessCase> Cases, IReadOnlyList<WorstCase> WorstCases)
 {
-    /// <summary>The tested sets that lose under no condition or model variant. None is robust unless each variant
-    /// reaches every set, some variant changes a run, and the sets can differ.</summary>
-    public IReadOnlyList<string> Robust => Cases.Any(variant => variant.IsUntested)
-        || (Cases.Count > 1 && DistinctCases == 1) || Cases.All(variant => variant.HasOnlyTwins) ? [] : Unbeaten;
+    /// <summary>The tested sets that lose under no condition or model variant. None is robust unless each variant takes effect in every set, some variant changes a run, and the sets can differ.</summary>
+    public IReadOnlyList<string> Robust
+    {
+        get
+        {
+            if (Cases.Any(variant => variant.IsUntested)) return [];
+            bool noVariantChangesRuns = Cases.Count > 1 && DistinctCases == 1;
+            return noVariantChangesRuns || Cases.All(variant => variant.HasOnlyTwins) ? [] : Unbeaten;
+        }
+    }
 
-    /// <summary>The cases that tested something. The others repeat the runs and losses of an earlier case, or do not
-    /// reach every set and have no loser.</summary>
+    /// <summary>The cases that tested something. It leaves out those that repeat the runs and losers of an earlier case, and those that some set overrides and that have no loser.</summary>
     internal IReadOnlyList<RobustnessCase> Counted =>
     [
         .. Cases.Where(variant => !variant.IsUntested || variant.Losses.Count > 0)
@@ -47,17 +52,24 @@ public sealed record RobustnessResult(
         from entry in Cases
         from loss in entry.Losses
         where loss.Set == set
-        orderby (entry.Condition is VariantComparison.BaseCase ? 0 : 1) + (entry.Variant is null ? 0 : 1)
+        let departures = (entry.Condition is VariantComparison.BaseCase ? 0 : 1) + (entry.Variant is null ? 0 : 1)
+        orderby departures
         select (entry, loss);
 
     /// <summary>Tests the best sets of a decision.</summary>
     /// <param name="variants">The sets in each case.</param>
     /// <param name="decision">The decision under the assumed model; null for one set.</param>
-    internal static RobustnessResult Of(IReadOnlyList<VariantComparison> variants, Decision? decision) => Of(variants,
-        decision is null ? variants[0].Judged.Study.Sets
-        : decision.Winners.Count > 0 ? decision.Winners
-        : decision.At(SetPlace.Unbeaten) is { Count: > 0 } unbeaten ? unbeaten
-        : [decision.Ranking[0].Set], variants[0].Judged.Study.Sets);
+    internal static RobustnessResult Of(IReadOnlyList<VariantComparison> variants, Decision? decision)
+    {
+        IReadOnlyList<string> allSets = variants[0].Judged.Study.Sets;
+        return Of(variants, decision is null ? allSets : BestSetsOf(decision), allSets);
+    }
+
+    private static IReadOnlyList<string> BestSetsOf(Decision decision)
+    {
+        if (decision.Winners.Count > 0) return decision.Winners;
+        return decision.At(SetPlace.Unbeaten) is { Count: > 0 } unbeaten ? unbeaten : [decision.Ranking[0].Set];
+    }
 
     /// <summary>Tests the robustness of the given sets.</summary>
     /// <param name="variants">The sets in each case.</param>
@@ -88,42 +100,43 @@ public sealed record RobustnessResult(
 public sealed record RobustnessCase(string Name, string Condition, string? Variant, DecisionOutcome Outcome,
     IReadOnlyList<string> Winners, IReadOnlyList<SetLoss> Losses, IReadOnlyList<MetricEstimate> Estimates)
 {
-    /// <summary>Whether the condition or variant does not reach every set.</summary>
+    /// <summary>Whether some set overrides the condition or variant, so that its runs do not test it.</summary>
     internal bool IsUntested { get; private init; }
 
-    /// <summary>Whether it has several sets, and they cannot differ.</summary>
+    /// <summary>Whether there are several sets, and all have the same runs whatever the seed.</summary>
     internal bool HasOnlyTwins { get; private init; }
 
     /// <summary>The digests of all its runs; null if they are unknown.</summary>
     internal string? Digests { get; private init; }
 
-    /// <param name="ranking">The metrics that rank the sets in any case. Their periods follow the primary metrics.
-    /// </param>
+    /// <summary>Decides between the competing sets in one case.</summary>
+    /// <param name="ranking">The metrics that rank the sets in any case. Those of periods are estimated too, after the primary metrics.</param>
     internal static RobustnessCase Of(VariantComparison variant, IReadOnlyList<string> among,
         MetricDefinition[] ranking)
     {
         StudyComparison comparison = variant.Judged;
-        Decision decision = new DecisionRule([variant], null, set => among.Contains(set)).Decide();
-        return new RobustnessCase(variant.Name, variant.Condition, variant.Instead.Length == 0 ? null : variant.Instead,
-            decision.Outcome, decision.Winners,
-            [
-                .. from set in decision.Ranking
-                   where set.Place is SetPlace.Beaten || set.IsRuledOut
-                   select new SetLoss(set.Set, set.Place, set.Place is SetPlace.Beaten ? Defeat(set.Set) : null),
-                // A set whose runs all violated an invariant is missing from the ranking.
-                .. from set in among
-                   where comparison.IndexOf(set) < 0 && comparison.Violated.Contains(set)
-                   select new SetLoss(set, SetPlace.Halts, null),
-            ],
-            [
-                .. from metric in comparison.Primary.Union(
-                       ranking.Where(candidate => RunPeriods.Has(candidate.Name)).Select(comparison.Find)
-                           .OfType<ComparedMetric>())
-                   from set in among
-                   let estimate = comparison.FigureOf(metric, set)
-                   where estimate is not null
-                   select MetricEstimate.Of(estimate, metric.Metric, variant.Condition),
-            ])
+        Decision decision = new DecisionRule([variant], limits: null, competes: among.Contains).Decide();
+        SetLoss[] losses =
+        [
+            .. from set in decision.Ranking
+               where set.Place is SetPlace.Beaten || set.IsRuledOut
+               select new SetLoss(set.Set, set.Place, set.Place is SetPlace.Beaten ? Defeat(set.Set) : null),
+            // A set whose runs all violated an invariant is missing from the ranking.
+            .. from set in among
+               where comparison.IndexOf(set) < 0 && comparison.Violated.Contains(set)
+               select new SetLoss(set, SetPlace.Halts, BeatenBy: null),
+        ];
+        IEnumerable<ComparedMetric> periodMetrics =
+            ranking.Where(metric => RunPeriods.Has(metric.Name)).Select(comparison.Find).OfType<ComparedMetric>();
+        IEnumerable<MetricEstimate> estimates =
+            from metric in comparison.Primary.Union(periodMetrics)
+            from set in among
+            let estimate = comparison.FigureOf(metric, set)
+            where estimate is not null
+            select MetricEstimate.Of(estimate, metric.Metric, variant.Condition);
+        string? modelVariant = variant.Instead.Length == 0 ? null : variant.Instead;
+        return new RobustnessCase(
+            variant.Name, variant.Condition, modelVariant, decision.Outcome, decision.Winners, losses, [.. estimates])
         {
             IsUntested = among.Any(comparison.IsUntested),
             HasOnlyTwins = comparison.Metrics[0].Others is [_, ..] others && others.All(set => set.AreTwins),
@@ -131,10 +144,12 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
                 : string.Join(' ', comparison.Runs.Select(run => run.Digest)),
         };
 
-        Contrast Defeat(string set) => Contrast.Between([variant],
-                decision.Ranking.First(other => decision.Beats(other.Set, set)).Set, set,
-                study => study.Metrics.Take(study.Decisive))
-            .Where(contrast => contrast.Prevails).MaxBy(contrast => contrast.Size)!;
+        Contrast Defeat(string set)
+        {
+            string victor = decision.Ranking.First(other => decision.Beats(other.Set, set)).Set;
+            return Contrast.Between([variant], victor, set, study => study.Deciding)
+                .Where(contrast => contrast.Prevails).MaxBy(contrast => contrast.Size)!;
+        }
     }
 }
 

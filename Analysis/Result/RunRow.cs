@@ -5,11 +5,11 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>A row of <c>all-runs.csv</c>.</summary>
-/// <param name="Key">Its scenario has the suffix of any condition or model variant.</param>
+/// <param name="Key">The run's key. Its scenario name includes any condition or model variant, as in <c>name@condition</c>.</param>
 /// <param name="Run">Null if the run has no result.</param>
 internal sealed record RunRow(RunKey Key, Measurement? Run)
 {
-    /// <summary>Null if the plan is not stored.</summary>
+    /// <summary>The run's inputs; null if its plan is not stored.</summary>
     public RunSpec? Spec { get; init; }
 
     public IReadOnlyList<FactorLevel> Factors { get; init; } = [];
@@ -26,17 +26,18 @@ internal sealed record RunRow(RunKey Key, Measurement? Run)
     /// <summary>The probability of the run's condition.</summary>
     public double? Chance { get; init; }
 
-    /// <summary>The run's part in a study of a rare cause.</summary>
+    /// <summary>The run's stratum and weight in a study of a rare cause; otherwise null.</summary>
     public RunWeight? Weighted { get; init; }
 
     /// <summary>Whether the seed was not chosen by its stratum; null unless the study has such seeds.</summary>
     public bool? IsOrdinary { get; init; }
 
-    /// <summary>Null if no divergence rate counts the run.</summary>
+    /// <summary>The run as the divergence rates count it; null if none does.</summary>
     public CountedRun? Counted { get; init; }
 }
 
 /// <summary>The share of all upgrades that a run of a stratum represents.</summary>
+/// <param name="IsAttributed">Whether a node diverged after the rare event under study.</param>
 internal sealed record RunWeight(RunKey Run, StratumSample Sample, double Weight, bool HasDiverged, bool IsAttributed)
 {
     public static IEnumerable<RunWeight> AllIn(RareCauseResult result) =>

@@ -5,21 +5,21 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The health of one set's runs under one condition, as result.json has it.</summary>
+/// <summary>The health of one set's runs under one condition, as result.json has it: their symptoms, stalls and overloads, and what became of their transactions and nodes.</summary>
 /// <param name="Condition">Null for the base case.</param>
 /// <param name="NotStored">The indicators that the records of some runs lack.</param>
-/// <param name="PlannedPauseSeconds">The longest planned pause of over a minute that is no symptom.</param>
+/// <param name="PlannedPauseSeconds">The longest pause of over a minute that was planned, and so is no symptom.</param>
 /// <param name="MayHideBackOff">Whether time compression may have hidden stalls of finalization.</param>
 internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IReadOnlyList<SymptomResult> Symptoms,
     IReadOnlyList<NotStored> NotStored, double? PlannedPauseSeconds, bool MayHideBackOff)
 {
-    /// <summary>The stalls of each run. Of many short ones, it has only those whose cause the record kept.</summary>
+    /// <summary>The stalls of each run. A short stall is listed only if the run's record kept its cause.</summary>
     public IReadOnlyList<StallResult> Stalls { get; private init; } = [];
 
     /// <summary>The largest overload of each stage in each run.</summary>
     public IReadOnlyList<OverloadResult> Overloads { get; private init; } = [];
 
-    /// <summary>The fates in each run that has clients, and stored them.</summary>
+    /// <summary>What became of the transactions, for each run that has clients and stored that.</summary>
     public IReadOnlyList<FatesResult> Transactions { get; private init; } = [];
 
     /// <summary>What became of the nodes that the scenario singles out; null unless every run stored that.</summary>
@@ -28,28 +28,32 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
     /// <summary>Whether significantly more transactions are refused or lost than with a rival set.</summary>
     public bool LosesMore { get; init; }
 
-    public static SampleHealth Of(ScopedRuns sample) => new(sample.Scope.Set, sample.Scope.Condition, sample.Runs.Count,
-        [.. sample.Symptoms.Select(SymptomResult.Of)],
-        // The order of NotStored only keeps the list the same from run to run.
-        [.. sample.Runs.SelectMany(run => run.Gaps).Where(IsIndicator).Distinct().Order()],
-        sample.Runs.Max(Comparison.Symptoms.PlannedPause), sample.Runs.Any(RealLengths.MayHideBackOff))
+    public static SampleHealth Of(ScopedRuns sample)
     {
-        Stalls = [.. sample.Runs.SelectMany(RunStalls.FindAll)
-            .Where(stall => stall.IsHalt || stall.IsInHealth || stall.Cause is not null).Select(StallResult.Of)],
-        Overloads = [.. sample.Runs.Where(run => run.ForkedSince is null).SelectMany(OverloadResult.FindAll)],
-        Nodes = sample.Runs.Any(run => run.Health?.Nodes is null) ? null
-            : [.. sample.Runs.Where(run => run.ForkedSince is null).SelectMany(NodeFateResult.FindAll)],
-        Transactions =
-        [
-            .. from run in sample.Runs
-               let fates = run.Health?.Fates
-               where fates is not null && run.ForkedSince is null
-               select new FatesResult(
-                   run.Key.Seed, fates.Sealed, fates.Refused, fates.Lost, fates.UnderWay, fates.Losses),
-        ],
-    };
+        IEnumerable<Measurement> unforked = sample.Runs.Where(run => run.ForkedSince is null);
+        bool areNodesStored = sample.Runs.All(run => run.Health?.Nodes is not null);
+        return new(sample.Scope.Set, sample.Scope.Condition, sample.Runs.Count,
+            Symptoms: [.. sample.Symptoms.Select(SymptomResult.Of)],
+            // Sorted only to keep the list the same from run to run.
+            NotStored: [.. sample.Runs.SelectMany(run => run.Gaps).Where(IsIndicator).Distinct().Order()],
+            sample.Runs.Max(Comparison.Symptoms.PlannedPause), sample.Runs.Any(RealLengths.MayHideBackOff))
+        {
+            Stalls = [.. sample.Runs.SelectMany(RunStalls.FindAll)
+                .Where(stall => stall.IsHalt || stall.IsInHealth || stall.Cause is not null).Select(StallResult.Of)],
+            Overloads = [.. unforked.SelectMany(OverloadResult.FindAll)],
+            Nodes = areNodesStored ? [.. unforked.SelectMany(NodeFateResult.FindAll)] : null,
+            Transactions =
+            [
+                .. from run in unforked
+                   let fates = run.Health?.Fates
+                   where fates is not null
+                   select new FatesResult(
+                       run.Key.Seed, fates.Sealed, fates.Refused, fates.Lost, fates.UnderWay, fates.Losses),
+            ],
+        };
+    }
 
-    /// <summary>The enum lists the indicators of health last.</summary>
+    /// <summary>Whether a gap in a record is about health. <see cref="Measures.NotStored"/> lists those last.</summary>
     private static bool IsIndicator(NotStored gap) => gap >= Measures.NotStored.CollectionStalls;
 }
 
@@ -57,7 +61,7 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
 internal sealed record FatesResult(
     ulong Seed, long Sealed, long Refused, long Lost, long UnderWay, IReadOnlyList<Loss> Losses);
 
-/// <summary>An entry of a run's list of stalls. Times are real.</summary>
+/// <summary>One stall of a run. Times are in real seconds, also under time compression.</summary>
 internal sealed record StallResult(ulong Seed, StalledStage Stage, double? StartSeconds, double Seconds,
     CensoringKind Bound, string? Cause, StallEnding Ending, bool IsHalt, bool IsSymptom)
 {
@@ -65,6 +69,7 @@ internal sealed record StallResult(ulong Seed, StalledStage Stage, double? Start
         stall.Length.Seconds.Value, stall.Length.Seconds.Censoring, NameOf(stall.Cause?.Cause), stall.Ending,
         stall.IsHalt, stall.IsSymptom);
 
+    /// <summary>An enum member's name in kebab case, as result.json writes it.</summary>
     public static string? NameOf(Enum? cause) =>
         cause is null ? null : JsonNamingPolicy.KebabCaseLower.ConvertName(cause.ToString());
 }

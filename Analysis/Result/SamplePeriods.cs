@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The periods of one set under one condition, in simulated seconds. Times are medians over runs.</summary>
+/// <summary>How disturbances, such as faults and rollouts, divide the runs of one set and condition into periods: before, during, and after the recovery. Times are medians over runs, in simulated seconds.</summary>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
 internal sealed record SamplePeriods(string Set, string Condition)
 {
@@ -14,15 +14,16 @@ internal sealed record SamplePeriods(string Set, string Condition)
     /// <summary>When the first disturbance begins; null without one.</summary>
     public double? DisturbedFrom => Typical(run => run.Disturbances[0].From);
 
-    /// <summary>When the last one ends, or else the run.</summary>
+    /// <summary>When the last disturbance ends, or the run if that is sooner.</summary>
     public double? DisturbedUntil =>
         Typical(run => SimTime.Min(run.End, run.Disturbances.Max(disturbance => disturbance.Until)));
 
-    /// <summary>Null if no run has that period.</summary>
+    /// <summary>When the period after the recovery begins; null if no run has it.</summary>
     public double? AfterFrom => Typical(run => run.AfterFrom);
 
     public double? End => Typical(run => run.End);
 
+    /// <summary>With the next two, the runs that did not settle after their disturbance, by the reason.</summary>
     public int UnsteadyRuns => Disturbed.Count(run => run.Settling is Settling.Unsteady);
 
     public int TooShortRuns => Disturbed.Count(run => run.Settling is Settling.TooShort);
@@ -55,7 +56,7 @@ internal sealed record SamplePeriods(string Set, string Condition)
     private IEnumerable<RunPeriods> Extensible =>
         Measured.Where(run => run is { IsDisturbed: true, AwaitsLaggingNode: false }).Select(run => run.Periods!);
 
-    /// <summary>The disturbed samples. A rare cause selects its seeds, so their medians would mislead.</summary>
+    /// <summary>The periods of each disturbed sample. None for a study of a rare cause, whose seeds are selected, so that their medians would mislead.</summary>
     public static SamplePeriods[] All(ScenarioResult result) => result.RareCause is not null ? [] :
     [
         .. result.Samples.Select(sample => Of(result, sample))
@@ -66,7 +67,7 @@ internal sealed record SamplePeriods(string Set, string Condition)
     public static bool AreWholeRuns(ScenarioResult result) => result.Samples.Count > 0
         && result.Samples.All(sample => sample.Runs.All(run => run.Periods is { IsDisturbed: false }));
 
-    /// <summary>Null if the set has no runs under the condition.</summary>
+    /// <summary>A set's periods under a condition; null if it has no runs there.</summary>
     public static SamplePeriods? Of(ScenarioResult result, string set, string condition) => result.SamplesOf(set)
         .Select(sample => Of(result, sample))
         .FirstOrDefault(sample => sample.Condition == condition);

@@ -30,7 +30,11 @@ public sealed record InputEffect(string Name, string Called, IReadOnlyList<Input
     /// <summary>
     /// The highest estimate minus the lowest, including <c>written</c>, the estimate at the scenario's own value.
     /// </summary>
-    internal double Span(double written) => Ends(written) is var (low, high) ? high.Share - low.Share : 0;
+    internal double Span(double written)
+    {
+        (InputLevel low, InputLevel high) = Ends(written);
+        return high.Share - low.Share;
+    }
 
     internal (InputLevel Low, InputLevel High) Ends(double written)
     {

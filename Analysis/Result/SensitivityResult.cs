@@ -29,7 +29,7 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
     internal static SensitivityResult Of(SensitivityStudy study) =>
         new([.. study.Answers.Select(SensitivityAnswer.Of)]);
 
-    /// <summary>The same without the variants that changed no run, and so tested nothing.</summary>
+    /// <summary>This result without the variants that changed no run, and so tested nothing.</summary>
     internal SensitivityResult Without(UnchangedRuns unchanged)
     {
         HashSet<string> idle = new(unchanged.Variants);
@@ -93,8 +93,9 @@ public sealed record SensitivityAnswer(string Metric, string Unit, string Set, s
             MostInfluential = answer.ByInfluence is [var first, ..] && answer.Matters(first) ? first.Key : null,
         };
 
-        VariantEffect Effect(VariantAnswer variant) => new(variant.Name, variant.Assumption, variant.Instead,
-            IntervalEstimate.Of(variant.Figure, metric), answer.Question.Baseline is null ? null : variant.VerdictKind)
+        VariantEffect Effect(VariantAnswer variant) => new(variant.Name, variant.Assumption,
+            Alternative: variant.Instead, IntervalEstimate.Of(variant.Figure, metric),
+            Verdict: answer.Question.Baseline is null ? null : variant.VerdictKind)
         {
             Shift = IntervalEstimate.Of(variant.Moved, metric),
             MeanDifference = IntervalEstimate.Finite(variant.Mean?.Value),
@@ -130,10 +131,10 @@ public sealed record VariantEffect(
     /// </summary>
     public bool MayReverse { get; init; }
 
-    /// <inheritdoc cref="PairedVerdict.IsUntested"/>
+    /// <summary>Whether one of the two sets overrides the variant, so that they are not compared under it.</summary>
     internal bool IsUntested { get; init; }
 
-    /// <inheritdoc cref="Contrast.IsOfMostRuns"/>
+    /// <summary>Whether the difference holds only for most runs, as too few pairs or censored ones leave no verdict on means.</summary>
     internal bool HoldsForMostRuns { get; init; }
 
     internal bool IsDecided =>

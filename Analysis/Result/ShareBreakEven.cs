@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Result;
 /// <param name="IsConfirmed">Whether the paired 95% intervals favour each set at some share on its side.</param>
 public sealed record ShareBreakEven(double Share, string Below, string Above, bool IsAmongFlowGo, bool IsConfirmed)
 {
-    /// <summary>No chunk, and then one in a million to all, in 18 steps per decade.</summary>
+    /// <summary>The shares at which the leader is sought: 0, and then from one in a million to 1, in 18 steps per decade.</summary>
     private static readonly double[] Grid =
     [
         0,
@@ -21,16 +21,21 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
     ];
 
     /// <summary>The break-even shares among the eligible sets of each sweep point.</summary>
-    internal static IEnumerable<ShareBreakEven> Compute(ScenarioResult result, IEnumerable<ArmHaltRisk> arms) => arms
-        .Where(arm => arm.OutageSeconds is not null && arm.Condition == ConditionOf(result, arms)
-            && result.Decision?.PlaceOf(arm.Set).IsEligible != false)
-        .GroupBy(arm => string.Join(',', result.Arms.Where(studyArm => studyArm.Set == arm.Set)
-            .SelectMany(studyArm => studyArm.Factors, (_, level) => level.Text)), arm => arm.Runs)
-        .SelectMany(point => Among([.. point], isAmongFlowGo: false)
-            .Concat(Among([.. point.Where(set => result.IsInFlowGo(set.Name))], isAmongFlowGo: true)))
-        .DistinctBy(breakEven => (breakEven.Share, breakEven.Below, breakEven.Above));
+    internal static IEnumerable<ShareBreakEven> Compute(ScenarioResult result, IEnumerable<ArmHaltRisk> arms)
+    {
+        return arms.Where(Competes).GroupBy(SweepPointOf, arm => arm.Runs)
+            .SelectMany(point => Among([.. point], isAmongFlowGo: false)
+                .Concat(Among([.. point.Where(set => result.IsInFlowGo(set.Name))], isAmongFlowGo: true)))
+            .DistinctBy(breakEven => (breakEven.Share, breakEven.Below, breakEven.Above));
 
-    /// <summary>The condition that break-even shares are for.</summary>
+        bool Competes(ArmHaltRisk arm) => arm.OutageSeconds is not null && arm.Condition == ConditionOf(result, arms)
+            && result.Decision?.PlaceOf(arm.Set).IsEligible != false;
+
+        string SweepPointOf(ArmHaltRisk arm) => string.Join(',', result.Arms.Where(studyArm => studyArm.Set == arm.Set)
+            .SelectMany(studyArm => studyArm.Factors, (_, level) => level.Text));
+    }
+
+    /// <summary>The condition that break-even shares are for: the mean weighted by chance if there is one, otherwise the base case.</summary>
     internal static string ConditionOf(ScenarioResult result, IEnumerable<ArmHaltRisk> arms) =>
         arms.Any(arm => arm.Condition is ArmHaltRisk.ByChance) ? ArmHaltRisk.ByChance : result.Conditions[0];
 
@@ -38,14 +43,15 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
     /// that surely halt differ only by noise.</summary>
     private static IEnumerable<ShareBreakEven> Among(SetSample[] sets, bool isAmongFlowGo)
     {
-        if (sets.MinBy(set => Mean(set, 0)) is not { } leader) yield break;
+        const int Bisections = 40;
+        if (sets.MinBy(set => Mean(set, share: 0)) is not { } leader) yield break;
         double low = 0;
         foreach (double share in Grid)
         {
             SetSample best = sets.MinBy(set => Mean(set, share))!;
             if (Mean(leader, share) - Mean(best, share) <= BreakEvenSearch.Margin) continue;
             double high = share;
-            for (int i = 0; i < 40; i++)
+            for (int i = 0; i < Bisections; i++)
             {
                 double middle = (low + high) / 2;
                 (low, high) = Mean(leader, middle) <= Mean(best, middle) ? (middle, high) : (low, middle);
@@ -55,15 +61,16 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
             // Unless the old leader was ahead by the margin at a smaller share, the two only tied there.
             if (!Grid.Any(at => at < high && Mean(best, at) - Mean(below, at) > BreakEvenSearch.Margin)) continue;
             IEnumerable<double> tested = HaltRiskResult.Shares.Prepend(0);
-            yield return new ShareBreakEven(high, below.Name, best.Name, isAmongFlowGo,
-                tested.Any(at => at < high && Leads(below, best, at))
-                && tested.Any(at => at > high && Leads(best, below, at)));
+            bool isConfirmed = tested.Any(at => at < high && Leads(below, best, at))
+                && tested.Any(at => at > high && Leads(best, below, at));
+            yield return new ShareBreakEven(high, below.Name, best.Name, isAmongFlowGo, isConfirmed);
         }
     }
 
     private static double Mean(SetSample set, double share) =>
         set.Runs.Average(run => run.Risk!.At(share).Estimate(WindowMetrics.Downtime)!.Value);
 
+    /// <summary>Whether the confidence interval of a set's downtime minus another's lies below 0, at a share.</summary>
     private static bool Leads(SetSample set, SetSample other, double share) => Differences.Of(
         HaltEstimator.At(set, share), HaltEstimator.At(other, share), 0, WindowMetrics.Downtime, 0).Typical?.High < 0;
 }

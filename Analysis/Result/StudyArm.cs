@@ -45,21 +45,21 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
 
     internal bool IsDuration { get; init; }
 
-    /// <summary>The value in its base unit, also for the inputs that data files have only as text.</summary>
+    /// <summary>Like <see cref="Value"/>, but also set for the inputs whose levels data files give only as text.</summary>
     internal double? Number { get; init; }
 
-    /// <summary>Its place among the other levels; null for a word.</summary>
+    /// <summary>The level's position on a numeric axis; null if it is a word.</summary>
     internal double? Position => ForDisplay.Value ?? Number;
 
     internal bool IsNumber => Position is not null;
 
-    /// <summary>Whether it is of the network, the faults, the Byzantine nodes or the outages.</summary>
+    /// <summary>Whether the factor is a key of the network, the faults, the Byzantine nodes or the outages.</summary>
     internal bool IsExternal { get; init; }
 
     /// <summary>Whether a higher value is easier on the network.</summary>
     internal bool IsHigherMilder { get; init; }
 
-    /// <summary>A share in whole nodes, or a period as its length; null if the written value says it all.</summary>
+    /// <summary>The level as it was simulated, if that says more than the written value: a share rounded to whole nodes, or a period as its length. Otherwise null.</summary>
     internal FactorLevel? Simulated { get; init; }
 
     /// <summary>The level as answers and axes give it. Set names and data files keep the written one.</summary>
@@ -68,8 +68,9 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
     /// <summary>The nodes behind a <see cref="Simulated"/> share; otherwise null.</summary>
     internal NodeShare? Nodes { get; init; }
 
+    /// <summary>A listed set as a level of a factor of its own.</summary>
     internal static FactorLevel OfSeries(string set) =>
-        new("series", set, null) { Label = "Set", Kind = FactorKind.Series };
+        new("series", set, Value: null) { Label = "Set", Kind = FactorKind.Series };
 }
 
 /// <summary>What a factor's levels are to each other.</summary>
@@ -81,7 +82,7 @@ internal enum FactorKind : byte
     /// <summary>The listed sets, each of which runs at every level of the other factors.</summary>
     Series,
 
-    /// <summary>What the network meets: links, faults, load and processing times.</summary>
+    /// <summary>Circumstances that nobody chooses: links, faults, load and processing times.</summary>
     Environment,
 
     /// <summary>Node counts, whose runs are not paired.</summary>

@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The kind of a result, as result.json names it. It follows from the result, and decides nothing.</summary>
+/// <summary>The kind of a result, as result.json names it. It is only a label: no evaluation or report depends on it.</summary>
 public enum StudyKind
 {
     /// <summary>One parameter set.</summary>
@@ -9,13 +9,16 @@ public enum StudyKind
     /// <summary>Several parameter sets, listed or from a sweep.</summary>
     Comparison,
 
+    /// <summary>How often a metric is within limits, at each combination of two factors.</summary>
     Map,
 
+    /// <summary>Pass/fail criteria for each upgrade strategy.</summary>
     Grid,
 
     /// <summary>An <c>upgrade-study</c>.</summary>
     Divergence,
 
+    /// <summary>The result of the command <c>tune</c>. The next two also belong to the commands of their names.</summary>
     Tune,
 
     Sensitivity,

@@ -17,7 +17,7 @@ public sealed record MapResult(
     /// <summary>Whether the second factor's levels are parameter sets.</summary>
     public bool IsYSets { get; init; }
 
-    /// <summary>The map with the levels that were simulated.</summary>
+    /// <summary>The map with each level labelled as it was simulated, instead of as it was written.</summary>
     internal MapResult ForDisplay => this with
     {
         Cells = [.. Cells.Select(cell => cell with { X = Labels.X(cell.X), Y = Labels.Y(cell.Y) })],
@@ -26,14 +26,16 @@ public sealed record MapResult(
 
     private MapLabels Labels { get; init; } = MapLabels.None;
 
-    internal static MapResult Of(MapStudy map) => new(
-        map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max, map.Factors.X, map.Factors.Y,
-        [
-            .. map.Cells.Select(cell => new MapCellResult(cell.X, cell.Y,
-                new RateResult(cell.Met, cell.Runs, IntervalEstimate.OfShare(cell.Probability)), cell.Stopped,
-                cell.Unmeasured, cell.LeftOut) { Set = cell.Set }),
-        ])
-    { Labels = map.Labels };
+    internal static MapResult Of(MapStudy map) =>
+        new(map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max, map.Factors.X, map.Factors.Y,
+            [.. map.Cells.Select(ToResult)])
+        { Labels = map.Labels };
+
+    private static MapCellResult ToResult(MapCell cell)
+    {
+        RateResult met = new(cell.Met, cell.Runs, IntervalEstimate.OfShare(cell.Probability));
+        return new(cell.X, cell.Y, met, Halted: cell.Stopped, cell.Unmeasured, cell.LeftOut) { Set = cell.Set };
+    }
 }
 
 /// <summary>One cell of a two-factor map.</summary>
@@ -45,7 +47,7 @@ public sealed record MapResult(
 /// <param name="LeftOut">Runs that are not counted: they forked, or ended before the fault.</param>
 public sealed record MapCellResult(string X, string Y, RateResult Met, int Halted, int NotMeasured, int LeftOut)
 {
-    /// <inheritdoc cref="MapCell.Set"/>
+    /// <summary>The name of the cell's parameter set.</summary>
     internal string Set { get; init; } = "";
 }
 
@@ -61,29 +63,28 @@ public sealed record ScoreResult(string Criterion, string Strategy, string Verdi
 /// <param name="Arms">The strategies, cells or parameter sets.</param>
 public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IReadOnlyList<ArmRates> Arms)
 {
-    internal static DivergenceRates Of(DivergenceResult result) => new(
-        result.Window.From.TotalSeconds, result.Window.Until.TotalSeconds,
-        [
-            .. result.Arms.Select(arm => new ArmRates(arm.Name, arm.Set, RateResult.Of(arm.RunsWithDivergence),
-                RateResult.Of(arm.RunsHalted), RateResult.Of(arm.RunsInFallback), RateResult.Of(arm.RunsWithWrongSeal),
-                [.. arm.Roles.Select(RoleRates.Of)])
-            {
-                LateFallbacks = arm.LateFallbacks,
-                LateIncorrectSeals = arm.LateWrongSeals,
-                RunsWithUnplannedChange = RateResult.Of(arm.RunsWithUnplannedChange),
-                UnplannedChangeHeights = arm.UnplannedChanges,
-                NodesOutsideWindow = arm.NodesOutsideWindow,
-                RunsNotActivated = arm.RunsNotActivated,
-                SkippedActions = arm.SkippedActions,
-                StuckNodes = arm.StuckNodes,
-                Drawback = arm.Drawback,
-                Recovery = RecoveryResult.Of(arm.Recovery),
-                Impact = ImpactResult.Of(arm.Impact),
-                Exposure = ExposureResult.Of(arm.Exposure),
-                CalculatedRisks = CalculatedRisk.Compute(arm),
-            }),
-        ])
-    { LastHeight = result.Window.LastHeight };
+    internal static DivergenceRates Of(DivergenceResult result) =>
+        new(result.Window.From.TotalSeconds, result.Window.Until.TotalSeconds, [.. result.Arms.Select(RatesOf)])
+        { LastHeight = result.Window.LastHeight };
+
+    private static ArmRates RatesOf(DivergenceArm arm) => new(arm.Name, arm.Set, RateResult.Of(arm.RunsWithDivergence),
+        RateResult.Of(arm.RunsHalted), RateResult.Of(arm.RunsInFallback), RateResult.Of(arm.RunsWithWrongSeal),
+        [.. arm.Roles.Select(RoleRates.Of)])
+    {
+        LateFallbacks = arm.LateFallbacks,
+        LateIncorrectSeals = arm.LateWrongSeals,
+        RunsWithUnplannedChange = RateResult.Of(arm.RunsWithUnplannedChange),
+        UnplannedChangeHeights = arm.UnplannedChanges,
+        NodesOutsideWindow = arm.NodesOutsideWindow,
+        RunsNotActivated = arm.RunsNotActivated,
+        SkippedActions = arm.SkippedActions,
+        StuckNodes = arm.StuckNodes,
+        Drawback = arm.Drawback,
+        Recovery = RecoveryResult.Of(arm.Recovery),
+        Impact = ImpactResult.Of(arm.Impact),
+        Exposure = ExposureResult.Of(arm.Exposure),
+        CalculatedRisks = CalculatedRisk.Compute(arm),
+    };
 
     /// <summary>The last block height of the observation window; null if the window is bounded by time.</summary>
     public ulong? LastHeight { get; init; }
@@ -178,16 +179,16 @@ public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Expose
 /// <summary>How often nodes diverged after one kind of event: upgrade, restart, restore or join.</summary>
 public sealed record CaseRate(CaseKind Kind, RateResult Diverged)
 {
-    /// <inheritdoc cref="KindRate.Stuck"/>
+    /// <summary>The events that the rate excludes because their node is stuck.</summary>
     public int Stuck { get; init; }
 
-    /// <inheritdoc cref="KindRate.ByConstruction"/>
+    /// <summary>Why this rate must be zero; null unless the runs' configuration rules out divergence.</summary>
     public StructuralZero? ByConstruction { get; init; }
 
-    /// <inheritdoc cref="KindRate.RepeatsUpgrades"/>
+    /// <summary>Whether this is the rate of nodes still on the old version, and reports refer to that of upgraded nodes instead: none of them used the wrong rules, and some were upgraded later.</summary>
     public bool RepeatsUpgrades { get; init; }
 
-    /// <inheritdoc cref="KindRate.Groups"/>
+    /// <summary>The rate of restarts, restores, copies or joins, split by whether the node's image and state were old or new; empty if the states are not stored.</summary>
     public IReadOnlyList<GroupRate> Groups { get; init; } = [];
 
     internal static CaseRate Of(KindRate rate) => new(rate.Kind, DivergedOf(rate))

@@ -83,8 +83,9 @@ public sealed record ProposedSet(string Set, IReadOnlyList<ChangedParameter> Cha
     public bool NeedsRelease => Changes.Any(change => change.NeedsRelease);
 
     /// <summary>The changes as command-line flags; null unless only flags change.</summary>
-    public string? Flags => !Changes.All(change => change.IsFlag) || HasOtherChanges || Changes.Count == 0 ? null
-        : string.Join(' ', Changes.Select(change => $"--{change.Name}={change.Value}"));
+    public string? Flags => Changes.Count > 0 && Changes.All(change => change.IsFlag) && !HasOtherChanges
+        ? string.Join(' ', Changes.Select(change => $"--{change.Name}={change.Value}"))
+        : null;
 
     /// <summary>The timeout headroom if it is less than advised; otherwise null.</summary>
     public TimeoutHeadroom? LowHeadroom { get; init; }

@@ -37,9 +37,20 @@ internal static class CensoredMean
     /// It is a betting e-value: the mean final capital of three bets with constant stakes (Waudby-Smith and Ramdas
     /// 2024).
     /// </remarks>
-    public static double Evidence(IReadOnlyList<double> values, double worst, double limit) =>
-        ((double[])[0.2, 0.5, 0.999]).Average(stake => values.Aggregate(1.0, (capital, value) =>
-            capital * (1 - stake + stake * Math.Abs(worst - value) / Math.Max(Math.Abs(worst - limit), 1e-9))));
+    public static double Evidence(IReadOnlyList<double> values, double worst, double limit)
+    {
+        double fairDistance = Math.Max(Math.Abs(worst - limit), 1e-9);
+        double[] stakes = [0.2, 0.5, 0.999];
+        return stakes.Average(FinalCapital);
+
+        // A bet wins whenever a value is further from the worst one than the limit is.
+        double FinalCapital(double stake)
+        {
+            double capital = 1;
+            foreach (double value in values) capital *= 1 - stake + stake * Math.Abs(worst - value) / fairDistance;
+            return capital;
+        }
+    }
 
     /// <summary>
     /// The total seeds needed for 80% power, if the estimates hold. Null if the difference is within the margin, or
@@ -54,26 +65,29 @@ internal static class CensoredMean
         double effect = Math.Abs(sample.Mean) - margin;
         double width = sample.Mean < 0 ? interval.High - sample.Mean : sample.Mean - interval.Low;
         double error = sample.Deviation / Math.Sqrt(sample.N);
-        for (int n = sample.N + 1; effect > 0 && sample.HasError && n <= SeedsNeeded.Max; n += 1 + n / 50)
+        if (!(effect > 0 && sample.HasError)) return null;
+        for (int n = sample.N + 1; n <= SeedsNeeded.Max; n = SeedsNeeded.NextSize(n))
         {
             // The sampling error shrinks as 1/√n, and the allowance for a missed extreme value as 1/n.
             double ratio = (double)sample.N / n, errorAtN = error * Math.Sqrt(ratio);
             double allowance = Math.Max(0, width - ZConfidence * error) * ratio;
             bool clearsMargin = ZBoth * errorAtN + allowance < effect;
+            if (!clearsMargin) continue;
             double t = Math.Max(0, effect / errorAtN - ZPower);
-            if (clearsMargin
-                && (sample.HasSpread ? SequentialTest.Evidence(n, t * t) : SequentialTest.OfSigns(n)) >= evidence)
-                return n;
+            double expectedEvidence = sample.HasSpread ? SequentialTest.Evidence(n, t * t) : SequentialTest.OfSigns(n);
+            if (expectedEvidence >= evidence) return n;
         }
 
         return null;
     }
 
+    /// <summary>The 97.5% quantile of the values' mean under uniform Dirichlet weights.</summary>
     private static double UpperQuantile(double[] values)
     {
         (double min, double max) = (values.Min(), values.Max());
-        return min == max || double.IsPositiveInfinity(max) ? max
-            : Brent.FindRoot(at => ProbabilityBelow(values, at) - (1 - Tail), min, max, 1e-12 * (max - min), 200);
+        if (min == max || double.IsPositiveInfinity(max)) return max;
+        return Brent.FindRoot(at => ProbabilityBelow(values, at) - (1 - Tail), min, max,
+            accuracy: 1e-12 * (max - min), maxIterations: 200);
     }
 
     /// <summary>The probability that the weighted mean is below a value, by Varsi's recursion (1973).</summary>

@@ -31,6 +31,7 @@ public readonly record struct CensoredValue(double Value, CensoringKind Censorin
     /// <summary>The largest possible true value.</summary>
     public double High => Censoring is CensoringKind.AtLeast or CensoringKind.InPart ? double.PositiveInfinity : Value;
 
+    /// <summary>The absolute value. A bound that allows 0 becomes "at least 0".</summary>
     public CensoredValue Magnitude => Censoring switch
     {
         CensoringKind.AtLeast when Value < 0 => new CensoredValue(0, CensoringKind.AtLeast),
@@ -40,11 +41,9 @@ public readonly record struct CensoredValue(double Value, CensoringKind Censorin
         _ => throw new InvalidOperationException($"{Censoring} has no magnitude"),
     };
 
-    /// <summary>This value minus another.</summary>
     internal CensoredValue Less(CensoredValue other) =>
         new(Value - other.Value, CensoringOf(Low - other.High, High - other.Low));
 
-    /// <summary>A number rounded as it is printed.</summary>
     internal static double Printed(double value, int decimals) =>
         double.Parse(Text(value, decimals), CultureInfo.InvariantCulture);
 
@@ -61,7 +60,6 @@ public readonly record struct CensoredValue(double Value, CensoringKind Censorin
             (true, true) => CensoringKind.InPart,
         };
 
-    /// <summary>The censoring of a sum.</summary>
     internal static CensoringKind OfSum(IEnumerable<CensoredValue> numbers)
     {
         (double low, double high) = (0, 0);

@@ -4,11 +4,7 @@ namespace FlowSim.Analysis.Statistics;
 
 /// <summary>A rate of events per case (trial), with a 95% confidence interval whose sampling unit is the run.</summary>
 /// <remarks>
-/// Each end adds one worst-case run to the sample, in which all cases are events, or none. It is a quantile of the beta
-/// distribution that matches the rate's mean and variance under Dirichlet weights on the runs. This equals the
-/// Clopper-Pearson interval over runs if each run has one case, or if runs are equally large and all-or-nothing. The
-/// added run keeps the coverage when nodes fail together in rare runs that a small sample misses; an interval from the
-/// sample variance alone does not.
+/// Each end of the interval adds one worst-case run to the sample: for the upper end all of its cases are events, and for the lower end none. The end is then a quantile of the beta distribution that matches the rate's mean and variance under Dirichlet weights on the runs. This equals the Clopper-Pearson interval over runs if each run has one case, or if runs are equally large and all-or-nothing. The added run keeps the coverage when nodes fail together in rare runs that a small sample misses; an interval from the sample variance alone does not.
 /// </remarks>
 internal static class ClusteredRate
 {
@@ -22,7 +18,7 @@ internal static class ClusteredRate
     /// <summary>The rate and its interval from per-run shares, for runs with equally many cases.</summary>
     public static Estimate? OfShares(IEnumerable<double> shares) => OfSample([.. shares.Select(share => (share, 1.0))]);
 
-    /// <summary>The same if no run's share can exceed a limit, which then is the worst case.</summary>
+    /// <summary>The rate and its interval from per-run shares that cannot exceed <paramref name="max"/>, which then is the worst case.</summary>
     public static Estimate? OfShares(IReadOnlyList<double> shares, double max)
     {
         if (max == 1) return OfShares(shares);
@@ -38,10 +34,19 @@ internal static class ClusteredRate
         // A sample can miss rare failing runs that are also larger than others. So also compute the upper bound as if
         // only one added run of the largest size had events, and the lower bound as if only that run had none. Keep the
         // wider bounds; without that, coverage falls to 77%.
-        double low = rate == 0 ? 0 : Math.Min(Quantile([.. sample, (0, mean)], Tail),
-            Quantile([.. sample.Select(run => (run.Cases, run.Cases)), (0, largest)], Tail));
-        double high = rate == 1 ? 1 : Math.Max(Quantile([.. sample, (mean, mean)], 1 - Tail),
-            Quantile([.. sample.Select(run => (0.0, run.Cases)), (largest, largest)], 1 - Tail));
+        double low = 0, high = 1;
+        if (rate != 0)
+        {
+            (double, double)[] allEvents = [.. sample.Select(run => (run.Cases, run.Cases)), (0, largest)];
+            low = Math.Min(Quantile([.. sample, (0, mean)], Tail), Quantile(allEvents, Tail));
+        }
+
+        if (rate != 1)
+        {
+            (double, double)[] noEvents = [.. sample.Select(run => (0.0, run.Cases)), (largest, largest)];
+            high = Math.Max(Quantile([.. sample, (mean, mean)], 1 - Tail), Quantile(noEvents, 1 - Tail));
+        }
+
         return new Estimate(rate, low, high, "share", sample.Length);
     }
 

@@ -1,9 +1,8 @@
 namespace FlowSim.Analysis.Statistics;
 
-/// <summary>The verdict on paired differences: a significant difference beyond the margin, equivalence, or
-/// neither.</summary>
+/// <summary>Gives the verdict on paired differences: a significant difference beyond the equivalence margin, equivalence, or neither.</summary>
 /// <remarks>
-/// Both use <see cref="SequentialTest"/>, so seeds can be added until the test decides. A difference beyond the margin
+/// The tests for a difference and for equivalence both use <see cref="SequentialTest"/>, so seeds can be added until one decides. A difference beyond the margin
 /// is claimed when its p-value, adjusted by <see cref="Holm"/> over all claims of a comparison, is at most 5 %.
 /// Equivalence is tested per metric.
 /// </remarks>
@@ -37,7 +36,8 @@ internal static class EquivalenceTest
             return sample.Censoring is CensoringKind.None ? VerdictKind.Equivalent : VerdictKind.Incomplete;
         bool isSignificant = adjustedP <= Alpha;
         if (!isSignificant) return VerdictKind.Undecided;
-        if (isHigherGood is not { } higher || typical * sample.Mean < 0) return VerdictKind.Differs;
+        bool doOutliersReverseSign = typical * sample.Mean < 0;
+        if (isHigherGood is not { } higher || doOutliersReverseSign) return VerdictKind.Differs;
         return (sample.Mean > 0) == higher ? VerdictKind.Better : VerdictKind.Worse;
     }
 
@@ -45,12 +45,13 @@ internal static class EquivalenceTest
     internal static VerdictKind OfMean(PairedSample sample, Estimate difference, double adjustedP, double margin)
     {
         if (!sample.HasError) return VerdictKind.Undecided;
-        if (sample is { Mean: 0, HasSpread: false } && difference.Span is null) return VerdictKind.Identical;
+        bool isCensored = difference.Span is not null;
+        if (sample is { Mean: 0, HasSpread: false } && !isCensored) return VerdictKind.Identical;
         if (adjustedP <= Alpha) return sample.Mean < 0 ? VerdictKind.Better : VerdictKind.Worse;
         return difference.Low > -margin && difference.High < margin ? VerdictKind.Equivalent : VerdictKind.Undecided;
     }
 
-    /// <summary>A verdict's name in data files and baselines, so it must stay.</summary>
+    /// <summary>A verdict's name, such as <c>mostly better</c>. Data files and baselines store it, so it must not change.</summary>
     internal static string NameOf(VerdictKind verdict, bool isOfMost = false) => (isOfMost ? "mostly " : "")
         + (verdict is VerdictKind.NotMeasured ? "not measured" : verdict.ToString().ToLowerInvariant());
 }

@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Statistics;
 
-/// <summary>The side on which a set lies significantly, whether or not the difference exceeds the margin.</summary>
+/// <summary>Whether a parameter set is significantly better (ahead) or worse (behind) than another on the same seeds. Unlike a verdict, this does not need the difference to exceed the equivalence margin.</summary>
 internal enum PairedDirection
 {
     Ahead,

@@ -11,7 +11,7 @@ internal sealed record StratumCount(int Schedules, int Events, int Runs)
     public int Unknown { get; init; }
 }
 
-/// <summary>Shares from stratified samples whose weights are estimates, with 95% confidence intervals.</summary>
+/// <summary>Estimates the probability of a rare outcome from a stratified sample of runs, with a 95% confidence interval. A stratum's weight, its share of all operator schedules, is itself an estimate.</summary>
 /// <remarks>Each end is a sum of products of Clopper-Pearson limits, whose error rates add up to 2.5% (Bonferroni). So
 /// coverage is at least 95% for any strata and any number of runs, also without a single event.</remarks>
 internal static class StratifiedShare
@@ -66,10 +66,10 @@ internal static class StratifiedShare
     private static Estimate Sum(IReadOnlyList<StratumCount> strata, Func<StratumCount, bool> isPart, double lowTail)
     {
         int schedules = strata.Sum(count => count.Schedules);
-        Estimate[] parts = [.. strata.Where(isPart).Select(count =>
-            Part(count, schedules, strata.Count, lowTail / strata.Count, Tail * count.Schedules / schedules))];
-        return new Estimate(parts.Sum(estimate => estimate.Value), parts.Sum(estimate => estimate.Low),
-            Math.Min(1, parts.Sum(estimate => estimate.High)), "share", parts.Sum(estimate => estimate.N));
+        Estimate[] parts = [.. strata.Where(isPart).Select(count => Part(count, schedules, strata.Count,
+            lowTail: lowTail / strata.Count, highTail: Tail * count.Schedules / schedules))];
+        return new Estimate(Value: parts.Sum(part => part.Value), Low: parts.Sum(part => part.Low),
+            High: Math.Min(1, parts.Sum(part => part.High)), "share", N: parts.Sum(part => part.N));
     }
 
     private static Estimate Part(StratumCount stratum, int schedules, int strata, double lowTail, double highTail)

@@ -6,6 +6,7 @@ namespace FlowSim.Analysis.Timeline;
 /// <summary>Describes which rules a block's timestamp selects, in runs whose rules activate at a timestamp.</summary>
 internal sealed class ActivationText(RunSpec spec)
 {
+    /// <summary>The changes of rules that activate at a timestamp.</summary>
     private readonly SpecifiedChange.FromTime[] changes = spec.Upgrade is { } upgrade && spec.HasTimestamps
         ? [.. ForkSchedule.Of(upgrade, _ => 0)!.Activations.OfType<SpecifiedChange.FromTime>()]
         : [];
@@ -15,11 +16,15 @@ internal sealed class ActivationText(RunSpec spec)
     /// <summary>
     /// A sentence on the rules that a block's timestamp selects; null if no rule depends on timestamps.
     /// </summary>
-    public string? Describe(Block block) => changes.Length == 0 ? null
-        : $"The block's timestamp is {TimeText.Absolute(block.Timestamp)}, so it is executed "
-            + (changes.LastOrDefault(change => block.Timestamp >= change.Time) is { } active
-                ? $"by {Rules(active)}, which apply from {TimeText.Absolute(active.Time)}."
-                : $"by the old rules; {Rules(changes[0])} apply from {TimeText.Absolute(changes[0].Time)}.");
+    public string? Describe(Block block)
+    {
+        if (changes.Length == 0) return null;
+        string opening = $"The block's timestamp is {TimeText.Absolute(block.Timestamp)}, so it is executed ";
+        if (changes.LastOrDefault(change => block.Timestamp >= change.Time) is { } active)
+            return opening + $"by {Rules(active)}, which apply from {TimeText.Absolute(active.Time)}.";
+        SpecifiedChange.FromTime first = changes[0];
+        return opening + $"by the old rules; {Rules(first)} apply from {TimeText.Absolute(first.Time)}.";
+    }
 
     /// <summary>Timeline lines for a finalized block, if it is the first under new rules.</summary>
     public IEnumerable<string> Finalized(Block block)

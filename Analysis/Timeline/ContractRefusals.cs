@@ -3,8 +3,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Describes transactions that fail in the version beacon contract, which no node reports: governance's, and
-/// the system transaction.</summary>
+/// <summary>Describes the transactions that fail in the version beacon contract: governance's calls, and the system transaction that ends each block. No node reports those failures, so this runs the finalized blocks through its own copy of the contract.</summary>
 /// <param name="protocol">The run's protocol; null if contracts are not modelled.</param>
 internal sealed class ContractRefusals(ProtocolSpec? protocol)
 {
@@ -12,11 +11,10 @@ internal sealed class ContractRefusals(ProtocolSpec? protocol)
     private Height final;
     private bool isBeaconInvalid;
 
-    /// <summary>One line per reverted transaction in a newly finalized block, and one if the system transaction begins
-    /// or ceases to fail there.</summary>
+    /// <summary>The lines for the block that a notice finalizes; none for any other notice.</summary>
     public IReadOnlyList<string> In(Notice notice) => notice is Notice.Finalized { Block: var block } ? In(block) : [];
 
-    /// <inheritdoc cref="In(Notice)"/>
+    /// <summary>One line per reverted transaction in a newly finalized block, and one if the system transaction begins or ceases to fail there.</summary>
     public IReadOnlyList<string> In(Block block)
     {
         if (block.Height <= final) return [];
@@ -30,9 +28,10 @@ internal sealed class ContractRefusals(ProtocolSpec? protocol)
         bool wasBeaconInvalid = isBeaconInvalid;
         isBeaconInvalid = !contract.TryEndBlock(final);
         if (isBeaconInvalid == wasBeaconInvalid) return lines;
-        lines.Add(FormattableString.Invariant($"from height {final.Value} the system transaction ") + (isBeaconInvalid
+        string outcome = isBeaconInvalid
             ? "fails, so no beacon is sent and no epoch advances: the version boundaries have falling versions"
-            : "succeeds again"));
+            : "succeeds again";
+        lines.Add(FormattableString.Invariant($"from height {final.Value} the system transaction ") + outcome);
         return lines;
     }
 }

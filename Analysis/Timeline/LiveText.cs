@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Describes the live changes of set-config.</summary>
+/// <summary>Describes live changes: settings that operators change on a running node, with flow-go's admin command <c>set-config</c>.</summary>
 internal static class LiveText
 {
     private const string Limiter = "collection-builder-rate-limiter-";
@@ -38,6 +38,7 @@ internal static class LiveText
     private static string ValueOf(LiveValue value) => value switch
     {
         { Setting: LiveSetting.CruiseEnabled } => value.Value == 0 ? "false" : "true",
+        // Cruise control's other settings are durations in nanoseconds.
         { IsCruiseControl: true } => FormattableString.Invariant($"{value.Value / 1e6:0.######}ms"),
         _ => value.Value.ToString(CultureInfo.InvariantCulture),
     };

@@ -38,14 +38,15 @@ internal static class ProcessNotices
             + $"{directory.Name(unreadable.From.Index)}: its image cannot decode the format",
         Notice.StoppedAtBoundary stopped => FormattableString.Invariant(
             $"stops at a version boundary: its image is too old for height {stopped.Boundary.Value}"),
-        Notice.Draining drain => DrainText.Describe(drain.Step)
-            + (directory.Spec.Upgrade?.Drain is null ? " (" : " (drain ")
-            + FormattableString.Invariant($"at height {drain.Boundary.Value})"),
+        Notice.Draining draining => Describe(draining, isPlannedDrain: directory.Spec.Upgrade?.Drain is not null),
         Notice.ProcedureReached or Notice.ProcedureNote or Notice.PausePlanned =>
             $"is told: {ProcedureText.Describe(notice, directory.Spec)}",
+        Notice.OutsideVersionRange { IsTooNew: true, InForce: var range } outside => FormattableString.Invariant(
+            $"stops: its image is too new for height {outside.Height.Value}, whose ")
+            + $"maximum version is {range.MaxVersion}",
         Notice.OutsideVersionRange { InForce: var range } outside => FormattableString.Invariant(
-            $"stops: its image is too {(outside.IsTooNew ? "new" : "old")} for height {outside.Height.Value}, whose ")
-            + (outside.IsTooNew ? $"maximum version is {range.MaxVersion}" : $"minimum version is {range.Version}"),
+            $"stops: its image is too old for height {outside.Height.Value}, whose ")
+            + $"minimum version is {range.Version}",
         Notice.UnsupportedVersion unsupported => FormattableString.Invariant(
             $"exits: its image does not support version {unsupported.Version} of ")
             + (unsupported.IsOfExecution ? "execution" : "the protocol state"),
@@ -56,6 +57,9 @@ internal static class ProcessNotices
             + (wave.GoesOn ? "may continue" : "stops"),
         _ => null,
     };
+
+    private static string Describe(Notice.Draining draining, bool isPlannedDrain) => DrainText.Describe(draining.Step)
+        + FormattableString.Invariant($" ({(isPlannedDrain ? "drain " : "")}at height {draining.Boundary.Value})");
 
     private static string Describe(StopCause cause) => cause switch
     {

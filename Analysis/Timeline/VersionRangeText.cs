@@ -3,7 +3,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Describes which versions may execute a block, in runs with a maximum version.</summary>
+/// <summary>Describes which software versions may execute a block, for an upgrade strategy that sets a maximum version as well as a minimum. It follows the version beacons that finalized blocks seal.</summary>
 internal sealed class VersionRangeText(RunSpec spec)
 {
     private readonly VersionBoundary? initial = spec.Upgrade?.Strategy.InitialRange;
@@ -22,8 +22,9 @@ internal sealed class VersionRangeText(RunSpec spec)
     {
         if (initial is null) return null;
         VersionBoundary range = beacons.RangeOf(block.Height, initial.Value);
+        string from = range == initial ? "" : $" from {range.Version}";
+        string upTo = range.MaxText() is { } maximum ? $" up to {maximum}" : " on";
         return FormattableString.Invariant($"At height {block.Height.Value}, only versions")
-            + (range == initial ? "" : $" from {range.Version}")
-            + (range.MaxText() is { } maximum ? $" up to {maximum}" : " on") + " may execute or verify the block.";
+            + $"{from}{upTo} may execute or verify the block.";
     }
 }

@@ -3,11 +3,10 @@ namespace FlowSim.Analysis.Report;
 /// <summary>An answer as every format prints it: all of these parts, in this order.</summary>
 /// <param name="Question">The scenario's name and question.</param>
 /// <param name="Errors">Why the answer must not be used.</param>
-/// <param name="Answer">Its <see cref="AnswerLines"/>.</param>
-/// <param name="Results">Null without values, or if the outcomes answer the question.</param>
-/// <param name="Problems">"What happened". With nothing to list, it has only a caption; without runs, it is null.
-/// </param>
-/// <param name="Next">Commands.</param>
+/// <param name="Answer">The lines of the section Answer.</param>
+/// <param name="Results">The table Results; null without values, or if the scenario asks only what happened.</param>
+/// <param name="Problems">The table "What happened". With nothing to list, it has only a caption; without runs, it is null.</param>
+/// <param name="Next">What to change or run next.</param>
 internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors, IReadOnlyList<string> Answer,
     KeyTable? Results, KeyTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next)
 {
@@ -17,7 +16,7 @@ internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors
     /// <summary>The sets' descriptions. They precede Results.</summary>
     public IReadOnlyList<LabelledLine> Sets { get; init; } = [];
 
-    /// <summary>The lines of the Answer that a <see cref="Screen"/> ends with.</summary>
+    /// <summary>The Answer without its evidence, which a terminal's <see cref="Screen"/> repeats at its end.</summary>
     public IReadOnlyList<string> Decision { get; init; } = [];
 }
 
@@ -34,12 +33,12 @@ internal sealed record AnswerDetails(IReadOnlyList<string> Sentences, IReadOnlyL
     /// <summary>The caption of the blocks, which names their baseline; null without blocks.</summary>
     public string? Caption { get; init; }
 
-    /// <summary>The same for a text in which they follow their answer, which has described its sets.</summary>
+    /// <summary>These details without the descriptions of sets that an answer printed before them already has.</summary>
     public AnswerDetails After(AnswerParts answer) =>
         this with { Notes = [.. Notes.Except(answer.Sets.Select(set => set.InOneText))] };
 }
 
-/// <summary>What an answer needs beyond its result.</summary>
+/// <summary>What an answer needs besides its result, such as the parts of the commands that it suggests.</summary>
 /// <param name="File">The scenario file, quoted for a shell.</param>
 /// <param name="Options">The options that end every command, each after a space.</param>
 internal sealed record AnswerContext(string File = "FILE", string Options = "")

@@ -2,23 +2,27 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The Bounds of an answer: a row for each verdict of each expectation or limit.</summary>
+/// <summary>Builds the section Bounds of an answer. Each expectation or limit has a row for each verdict that some set has, the worst verdict first.</summary>
 internal static class BoundLines
 {
     /// <param name="result">The result, with the labels of its arms.</param>
     public static IEnumerable<LabelledLine> List(ScenarioResult result) =>
         result.Bounds.GroupBy(bound => (bound.Key, bound.Entry)).SelectMany(bound => Verdicts(result, bound));
 
-    private static IEnumerable<LabelledLine> Verdicts(ScenarioResult result, IEnumerable<BoundResult> bound) =>
-        from alike in bound.GroupBy(boundResult => boundResult.Set).Select(Worst)
-            .GroupBy(boundResult => (boundResult.Verdict, boundResult.Cause))
-            .OrderByDescending(same => same.Key.Verdict)
+    private static IEnumerable<LabelledLine> Verdicts(ScenarioResult result, IEnumerable<BoundResult> checks) =>
+        from worstOfSet in checks.GroupBy(check => check.Set).Select(Worst)
+        group worstOfSet by (worstOfSet.Verdict, worstOfSet.Cause) into alike
+        orderby alike.Key.Verdict descending
         select new LabelledLine(Strings.NameOf(alike.Key.Verdict), Line(result, [.. alike]));
 
-    private static BoundResult Worst(IEnumerable<BoundResult> bounds) => bounds.MaxBy(bound =>
-        (bound.Verdict, bound.Value is { } value ? bound.Check.Bound.Limit.Excess(value) : double.PositiveInfinity))!;
+    /// <summary>The check with the worst verdict and, among those, the value furthest beyond the bound.</summary>
+    private static BoundResult Worst(IEnumerable<BoundResult> bounds) =>
+        bounds.MaxBy(bound => (bound.Verdict, ExcessOf(bound)))!;
 
-    /// <summary>Several sets share a row, which has the value of the worst.</summary>
+    private static double ExcessOf(BoundResult bound) =>
+        bound.Value is { } value ? bound.Check.Bound.Limit.Excess(value) : double.PositiveInfinity;
+
+    /// <summary>The text of a row: the bound, its sets, and the value of the worst of them.</summary>
     private static string Line(ScenarioResult result, BoundResult[] alike)
     {
         BoundResult worst = Worst(alike);

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A result's summary in words and tables.</summary>
+/// <summary>A result's summary in words and tables, as <see cref="ResultText"/> builds it. Every report format prints from it.</summary>
 public sealed record ComposedAnswer
 {
     private static readonly Section[] OfAnswer = [Section.Verdict, Section.Evidence, Section.Outcomes, Section.Reasons];
@@ -19,7 +19,7 @@ public sealed record ComposedAnswer
     /// <summary>The scenario and its question.</summary>
     internal string Title { get; init; } = "";
 
-    /// <summary>The size of the study.</summary>
+    /// <summary>The size of the study, such as <c>94 nodes, 4 sets x 10 seeds</c>.</summary>
     internal string Size { get; init; } = "";
 
     /// <summary>The findings, most severe first.</summary>
@@ -33,10 +33,10 @@ public sealed record ComposedAnswer
     /// <summary>What every format prints first.</summary>
     internal AnswerParts Parts => Composer.PartsOf(this);
 
-    /// <inheritdoc cref="AnswerDetails"/>
+    /// <summary>What <c>--details</c> adds.</summary>
     internal AnswerDetails Appendix => Composer.DetailsOf(this);
 
-    /// <inheritdoc cref="Report.AnswerContent.Recommended"/>
+    /// <summary>The labels of the sets that the verdict favours.</summary>
     internal IReadOnlyList<string> Recommended { get; init; } = [];
 
     /// <summary>Sentences that complete the Answer.</summary>
@@ -44,10 +44,10 @@ public sealed record ComposedAnswer
 
     internal IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
-    /// <inheritdoc cref="Report.AnswerContent.Key"/>
+    /// <summary>The table that a topic chose for Results; null for the usual one.</summary>
     internal SummaryTable? Key { get; init; }
 
-    /// <inheritdoc cref="Report.AnswerContent.Values"/>
+    /// <summary>Further values in words, which follow the table Results, or else go to the details.</summary>
     internal IReadOnlyList<RichText> Values { get; init; } = [];
 
     /// <summary>Trade-offs of the verdict, each naming its set.</summary>

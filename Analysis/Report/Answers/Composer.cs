@@ -2,23 +2,22 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Arranges the claims of a statement into the parts of an answer, and its details.</summary>
+/// <summary>Arranges a <see cref="ComposedAnswer"/> into the parts that every format prints, and into those of <c>--details</c>.</summary>
 internal static class Composer
 {
     public static AnswerParts PartsOf(ComposedAnswer answer)
     {
-        ScenarioResult source = answer.Source ?? FindingCatalogue.Frame([]);
-        ScenarioResult result = new ArmLabels(source).Labelled();
+        ScenarioResult source = SourceOf(answer), result = new ArmLabels(source).Labelled();
         IEnumerable<LabelledLine> assumptions = answer.In(Section.Assumptions).GroupBy(claim => claim.Label!)
             .Select(row => new LabelledLine(row.Key, string.Join(' ', row.Select(claim => claim.Sentence))));
         Outcomes outcomes = new(result, answer.Diagnostics);
         KeyTable? results = KeyLegend.AddedTo(ResultsTable.Build(result, answer, new SetDescriptions(source)));
-        return new AnswerParts(answer.Title,
-            [.. answer.Diagnostics.Where(finding => finding.Severity is FindingSeverity.Error)
-                .Select(finding => finding.Line)],
-            answer.Lines, HasResults(answer, result) ? results : null,
-            new OutcomeTable(outcomes.WithControl()).Table(), [.. assumptions],
-            [.. NextSteps.List(result, answer, outcomes)])
+        IEnumerable<string> errors = answer.Diagnostics.Where(finding => finding.Severity is FindingSeverity.Error)
+            .Select(finding => finding.Line);
+        return new AnswerParts(answer.Title, [.. errors], answer.Lines,
+            Results: HasResults(answer, result) ? results : null,
+            Problems: new OutcomeTable(outcomes.WithControl()).Table(), [.. assumptions],
+            Next: [.. NextSteps.List(result, answer, outcomes)])
         {
             Sets = results?.Sets ?? [],
             Bounds = [.. BoundLines.List(result)],
@@ -28,22 +27,26 @@ internal static class Composer
 
     public static AnswerDetails DetailsOf(ComposedAnswer answer)
     {
-        ScenarioResult result = new ArmLabels(answer.Source ?? FindingCatalogue.Frame([])).Labelled();
+        ScenarioResult result = new ArmLabels(SourceOf(answer)).Labelled();
         IEnumerable<string> values = HasResults(answer, result) ? [] : answer.Values.Select(value => value.Text);
         IEnumerable<string> notes = answer.ListSentences(Section.Drawbacks, Section.Notes);
+        IEnumerable<SummaryTable> plainTables = answer.Tables.Where(table => table is { Blocks: [], Rows: [_, ..] });
         return new AnswerDetails(
-            [.. answer.Details.Prepend(answer.Size).Concat(values).Where(text => text.Length > 0)],
-            [.. answer.Tables.Where(table => table is { Blocks: [], Rows: [_, ..] })
-                .Select(table => table with { Notes = [] })],
-            [.. answer.Diagnostics.SelectMany(finding => ProblemScopes.BySet(result, finding).LinesByScope(result))],
-            [.. answer.Tables.SelectMany(table => table.Notes).Union(notes)])
+            Sentences: [.. answer.Details.Prepend(answer.Size).Concat(values).Where(text => text.Length > 0)],
+            Tables: [.. plainTables.Select(table => table with { Notes = [] })],
+            Findings: [.. answer.Diagnostics.Select(finding => ProblemScopes.BySet(result, finding))
+                .SelectMany(finding => finding.LinesByScope(result))],
+            Notes: [.. answer.Tables.SelectMany(table => table.Notes).Union(notes)])
         {
             Blocks = [.. answer.Tables.SelectMany(table => table.Blocks)],
             Caption = answer.Tables.FirstOrDefault(table => table.Blocks is not [])?.Title,
         };
     }
 
-    /// <summary>Without a verdict, only the details have Results. A single run keeps its timeline.</summary>
+    /// <summary>The result behind an answer, or an empty one if it has none.</summary>
+    private static ScenarioResult SourceOf(ComposedAnswer answer) => answer.Source ?? FindingCatalogue.Frame([]);
+
+    /// <summary>Whether the answer has the table Results: for a verdict, or for a single run's timeline. Otherwise only the details have the values.</summary>
     private static bool HasResults(ComposedAnswer answer, ScenarioResult result) =>
         result.AsksVerdict || answer.Context.Story is not null;
 }

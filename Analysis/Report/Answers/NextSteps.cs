@@ -13,11 +13,6 @@ internal static class NextSteps
     public static IEnumerable<LabelledLine> List(ScenarioResult result, ComposedAnswer answer, Outcomes outcomes)
     {
         AnswerContext context = answer.Context;
-        IEnumerable<ScenarioResult> levels =
-            result is { Decides: [_, ..], HasDefaultMetric: false, Curve: { } curve }
-                and { VariesNodeCounts: false, IsArmStudy: false }
-                ? curve.Levels.Select(level => level.Result)
-                : [];
 
         // Without a verdict, runs only need to cover the plan. A verdict also needs the period that it judges.
         bool hasVerdicts = result.AsksVerdict;
@@ -31,21 +26,19 @@ internal static class NextSteps
         }
         else if (!hasVerdicts)
         {
-            if (result is { Samples: [_], IsDisturbed: false, Control: null }
-                && result.AssumptionRows.Any(assumption => assumption.Label is "faults"))
+            bool hasUncomparedFault = result is { Samples: [_], IsDisturbed: false, Control: null }
+                && result.AssumptionRows.Any(assumption => assumption.Label is "faults");
+            if (hasUncomparedFault)
                 yield return new("compare", "move the fault into a condition, to see the runs without it");
             string? differing = new OutcomeComparison(outcomes).DifferingMetric;
             if ((differing ?? result.DifferingMetrics().FirstOrDefault()) is { } metric)
                 yield return new("verdict", $"write 'decides: [{ChooseDeciding(result, metric)}]' in the scenario");
         }
-        else if (levels.Append(result).Select(Forecast)
-            .MaxBy(entry => entry?.Seeds ?? (entry is null ? -1 : 0)) is { } open)
+        else if (LargestForecast(result) is { } open)
         {
             yield return ToDecide(open.Reported, open.Seeds);
         }
-        else if (result is { HasOnlySets: true, IsArmStudy: false, Decision.Gains: [var gain, ..] }
-            && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
-            && !NoVerdict.IsOnlyBound(result, result.Decision, gain.Set))
+        else if (NeedsSeedsForMeans(result))
         {
             string seeds = Invariant($" --seeds {SequentialTest.MinForMean}");
             yield return new LabelledLine("compare means", Command("run", result.Scenario, seeds));
@@ -71,6 +64,22 @@ internal static class NextSteps
             $"{context.Executable} {verb} {context.File} --scenario {Quote.Argument(scenario)}{more}{context.Options}";
     }
 
+    /// <summary>The forecast that needs the most seeds, of a result and of each level of its sweep of the environment; null if there is none.</summary>
+    private static (Contrast Reported, int? Seeds)? LargestForecast(ScenarioResult result)
+    {
+        bool decidesByLevel =
+            result is { Decides: [_, ..], HasDefaultMetric: false, VariesNodeCounts: false, IsArmStudy: false };
+        IEnumerable<CurveLevel> levels = decidesByLevel ? result.Curve?.Levels ?? [] : [];
+        return levels.Select(level => level.Result).Append(result).Select(Forecast).Where(entry => entry is not null)
+            .MaxBy(entry => entry!.Value.Seeds ?? 0);
+    }
+
+    /// <summary>Whether the leader's largest gain holds only for most runs, just because the seeds are too few for a verdict on means.</summary>
+    private static bool NeedsSeedsForMeans(ScenarioResult result) =>
+        result is { HasOnlySets: true, IsArmStudy: false, Decision.Gains: [var gain, ..] }
+        && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
+        && !NoVerdict.IsOnlyBound(result, result.Decision, gain.Set);
+
     /// <summary>The comparison that keeps a decision open, with the seeds that should decide it. Null if seeds do not
     /// bear on the decision, or <c>compare</c> does not apply.</summary>
     private static (Contrast Reported, int? Seeds)? Forecast(ScenarioResult result)
@@ -83,11 +92,14 @@ internal static class NextSteps
         return (reported, reported.SeedsToDecide);
     }
 
-    private static bool CanCompare(ScenarioResult result) =>
-        result is { HasDefaultMetric: false, HasOnlySets: true }
-            and not { Arms: [{ Factors.Count: > 0 }, ..] }
-            and { Subject: AnswerSubject.Metrics or AnswerSubject.Risk or AnswerSubject.Impact }
-        && !(result.Subject.IsUpgrade() && IsBeyondSeeds(result, result.Decision!));
+    /// <summary>Whether <c>flowsim compare</c> applies to a result, and could decide it with more seeds.</summary>
+    private static bool CanCompare(ScenarioResult result)
+    {
+        bool isSweptStudy = result.Arms is [{ Factors.Count: > 0 }, ..];
+        if (result.HasDefaultMetric || !result.HasOnlySets || isSweptStudy) return false;
+        if (result.Subject is not (AnswerSubject.Metrics or AnswerSubject.Risk or AnswerSubject.Impact)) return false;
+        return !(result.Subject.IsUpgrade() && IsBeyondSeeds(result, result.Decision!));
+    }
 
     /// <summary>Whether no set leads, and halts or the design of an upgrade keep more seeds from changing that.
     /// </summary>
@@ -106,7 +118,7 @@ internal static class NextSteps
             : Invariant($"a verdict would take over {SeedsNeeded.Max}");
     }
 
-    /// <summary>A plain latency would rank plans by the time after them, in which they are alike.</summary>
+    /// <summary>The metric to suggest for <c>decides</c>. Under a temporary disturbance a latency becomes that of its worst window: the plain one would rank plans by the time after them, in which they are alike.</summary>
     private static string ChooseDeciding(ScenarioResult result, string metric) =>
         PeriodMetrics.IsLatency(metric) && SamplePeriods.All(result).Any(sample => sample.HasDuring)
             ? PeriodMetrics.In(metric, Period.Worst).Name

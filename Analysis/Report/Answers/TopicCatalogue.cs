@@ -10,11 +10,11 @@ internal static class TopicCatalogue
 {
     /// <summary>What all topics say. Within each section, they keep the order of this list.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
-    /// <param name="marked">The same with a mark on each set that flow-go lacks. A verdict names sets by these, as it
-    /// may be quoted alone.</param>
+    /// <param name="marked">The result with a mark on the name of each set that flow-go lacks. A verdict uses these names, as it may be quoted alone.</param>
     public static AnswerContent Collect(ScenarioResult result, ScenarioResult marked, FindingGroup[] findings)
     {
-        if (result is { PlannedRuns: 0, Sensitivity.Inputs: not null }) return InputTopic.Describe(result)!;
+        bool isEstimatedWithoutRuns = result is { PlannedRuns: 0, Sensitivity.Inputs: not null };
+        if (isEstimatedWithoutRuns) return InputTopic.Describe(result)!;
         if (result.Runs == 0) return new() { Verdict = ["No run has a result."] };
         if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
             return new() { Verdict = ["These runs have no answer without their scenario file."] };
@@ -45,6 +45,8 @@ internal static class TopicCatalogue
             OutageText.Describe(result),
         ];
         AnswerContent all = topics.Aggregate(new AnswerContent(), (sum, topic) => sum + topic);
+
+        // What happened comes last, as it depends on the sets that the topics recommend and on what they have counted.
         return all + new OutcomeAnswer(new Outcomes(result, findings), all.Recommended, all.Counted).Write();
     }
 
@@ -60,6 +62,7 @@ internal static class TopicCatalogue
         _ => new AnswerContent { Tables = [ResultBlocks.Details(result)] } + JudgeSets(result, marked),
     };
 
+    /// <summary>The verdict on a result's sets; null if the file asks for none, or the sets cannot be compared.</summary>
     private static AnswerContent? JudgeSets(ScenarioResult result, ScenarioResult marked) => result switch
     {
         { Curve: { } curve } => new CurveText(result).Describe(curve),
@@ -74,18 +77,17 @@ internal static class TopicCatalogue
     private static AnswerContent DescribeScores(IReadOnlyList<ScoreResult> scores)
     {
         if (scores.Count == 0) return new AnswerContent();
-        SummaryTable table = new("Seeds that meet each criterion",
-            ["", .. scores.Select(score => score.Strategy).Distinct()],
-            [
-                .. scores.GroupBy(score => score.Criterion).Select(criterion => (string[])
-                    [criterion.Key, .. criterion.Select(score =>
-                        Invariant($"{score.Met}/{score.Seeds} {score.Verdict}"))]),
-            ], []);
+        string[] header = ["", .. scores.Select(score => score.Strategy).Distinct()];
+        IEnumerable<string[]> rows = scores.GroupBy(score => score.Criterion)
+            .Select(criterion => (string[])[criterion.Key, .. criterion.Select(CellOf)]);
+        SummaryTable table = new("Seeds that meet each criterion", header, [.. rows], []);
         IEnumerable<string> clauses = scores.GroupBy(score => score.Strategy)
             .GroupBy(strategy => NameMetCriteria([.. strategy]), strategy => strategy.Key)
             .Select(strategies => $"{strategies.Key} with {Strings.Joined(strategies, "and")}");
         string summary = $"Criteria met in every seed: {string.Join("; ", clauses)}.";
         return new AnswerContent { Verdict = [summary], Tables = [table], Key = table };
+
+        static string CellOf(ScoreResult score) => Invariant($"{score.Met}/{score.Seeds} {score.Verdict}");
     }
 
     /// <summary>Names the criteria that a strategy meets, or those that it misses if they are fewer.</summary>

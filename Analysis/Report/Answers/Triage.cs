@@ -3,14 +3,20 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A scenario's rank in its file's overview, in the terminal and the HTML report.</summary>
-/// <param name="Findings">The scenario's concerns, most severe first.</param>
+/// <summary>How much attention a scenario's result needs. The overview of a file, in the terminal and the HTML report, lists the most worrying scenarios first.</summary>
+/// <param name="Findings">The kinds of concern that the scenario's findings and symptoms raise, most severe first.</param>
 internal sealed record Triage(IReadOnlyList<Concern> Findings)
 {
-    /// <summary>The ascending sort key for scenarios: by failure, by worst symptom, then by other concerns. Each
-    /// criterion has its own range of bits.</summary>
-    public int Rank => (Findings.Contains(Concern.Failure) ? -1 << 16 : 0) - (Severity << 8)
-        - Findings.Sum(finding => 1 << (Concern.Other - finding));
+    /// <summary>The ascending sort key for scenarios: by failure, by worst symptom, then by other concerns. Each criterion has its own range of bits.</summary>
+    public int Rank
+    {
+        get
+        {
+            int failureBit = Findings.Contains(Concern.Failure) ? 1 << 16 : 0;
+            int concernBits = Findings.Sum(concern => 1 << (Concern.Other - concern));
+            return -(failureBit + (Severity << 8) + concernBits);
+        }
+    }
 
     /// <summary>0 without symptoms, and higher for graver kinds.</summary>
     private int Severity { get; init; }
@@ -24,13 +30,15 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
     public static Triage Of(ScenarioResult result) =>
         Of(result, FindingCatalogue.DetectAll(new ArmLabels(result).Labelled(), isShort: true), result.Sets);
 
-    /// <param name="leading">The sets that the conclusion speaks well of, or else all.</param>
+    /// <summary>Triages a result whose findings are already detected.</summary>
+    /// <param name="leading">The sets that the conclusion favours, or else all.</param>
     public static Triage Of(ScenarioResult result, IReadOnlyList<FindingGroup> groups, IEnumerable<string> leading)
     {
         SymptomKind[] symptoms = [.. SymptomLabel.Primary(result.Sets.SelectMany(set => result.SymptomsOf(set)))
             .Select(scopedSymptom => scopedSymptom.Symptom.Kind).Order()];
         FindingGroup[] found =
             [.. groups.Where(finding => finding.Severity is not FindingSeverity.Note || finding.IsInAnswer)];
+        // Any symptom counts as the concern Halt.
         SortedSet<Concern> findings = [.. found.Select(ConcernOf), .. symptoms.Select(_ => Concern.Halt)];
         if (findings.Contains(Concern.Divergence)) findings.Remove(Concern.Exposure);
         bool studiesDivergence = result.HasCells || result.Subject.IsUpgrade() || result.Divergence is null;
@@ -46,7 +54,7 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
 
     private static Concern ConcernOf(FindingGroup finding) => finding.Fails ? Concern.Failure : finding.Rule.Concern;
 
-    /// <summary>Conditions provoke symptoms. So do upgrades that halt or diverge, unless that fails a check.</summary>
+    /// <summary>Whether the scenario did not set out to cause a symptom. A condition provokes any symptom, and an upgrade provokes halts, incorrect seals and stuck nodes.</summary>
     private static bool IsUnprovoked(ScopedSymptom scopedSymptom) => scopedSymptom.Scope.Condition is null
         && scopedSymptom.Symptom.Kind is not (SymptomKind.Halt or SymptomKind.IncorrectSeal or SymptomKind.StuckNodes);
 }

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Lines">The flow-go flags by role, and comments on the changes that have no flag.</param>
 internal sealed record WinnerFlags(string Set, string Lines, bool NeedsRelease)
 {
-    /// <summary>None if the Answer recommends no set, or must not be used.</summary>
+    /// <summary>The flags of the first few winners; none if the Answer recommends no set, or has an error.</summary>
     public static IEnumerable<WinnerFlags> List(ComposedAnswer answer)
     {
         if (answer.Source is not { } source) return [];
@@ -16,8 +16,7 @@ internal sealed record WinnerFlags(string Set, string Lines, bool NeedsRelease)
             .Select(label => answer.Context.FindFlags(labels.SetOf(label)!)).OfType<WinnerFlags>();
     }
 
-    /// <summary>An Answer also favours a set that is merely ahead. Both sides of a trade-off count, and so do the flags
-    /// that a search advises until a release.</summary>
+    /// <summary>Those of the sets that an Answer favours which have won, and are not merely ahead. Both sides of a trade-off count, and so do the flags that a search advises until a release.</summary>
     private static IEnumerable<string> ListWinners(ScenarioResult result, IReadOnlyList<string> favoured) =>
         result switch
         {

@@ -29,6 +29,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
         return [.. notes.OfType<string>()];
     }
 
+    /// <summary>One note: a fact of each row that has a value, or one fact if all rows share it. Null if no row has the fact. The methods below each give one kind of fact.</summary>
     private string? Note(string label, Func<EstimateKey, string?> factOf)
     {
         var facts = rows.Where(row => row.Bar is not null).Select(row => (Row: row, Text: factOf(row.Key!)))
@@ -44,7 +45,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
     private string? CalculatedRisk(EstimateKey key) =>
         RateMetrics.Find(key.Metric) is { } rate ? cells.CalculatedRisk(rate, key.Set, key.Condition)?.Text : null;
 
-    /// <summary>With several arms, a table of the details has the same.</summary>
+    /// <summary>A lone arm's value for each kind of exposed start. With several arms, the details have a table of these.</summary>
     private string? ByKind(EstimateKey key)
     {
         if (result.Divergence?.Arms is not [var only] || !ReportedMetrics.CountsExposure(result)) return null;
@@ -91,12 +92,14 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
         return Invariant($"{sample.UnsteadyRuns}");
     }
 
+    /// <summary>For how long divergences that stayed undetected were observed.</summary>
     private string? FollowUp(EstimateKey key)
     {
         if (Find(key) is not { RunsWithAny.Events: > 0, FollowUpSeconds: [var min, var max] }) return null;
         return CountText.NotDetected + CountText.Followed(new FollowUp(min, max));
     }
 
+    /// <summary>The seeds that a verdict would need, for an undecided change whose interval excludes 0.</summary>
     private string? SeedsNeeded(EstimateKey key)
     {
         if (!result.RankingMetrics.Contains(result.RankedAs(key.Metric))) return null;

@@ -26,10 +26,11 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     public (BlockRow[] Rows, string Margin) Fill(IEnumerable<(string Label, EstimateKey Key)> places)
     {
         BlockRow[] rows = [.. places.Select(place => WithValue(place.Label, place.Key))];
-        if (result.Sets.Count == 1) return (Array.ConvertAll(rows, VersusBaseCase), "");
+        if (result.Sets.Count == 1) return (Array.ConvertAll(rows, VersusBaseCase), Margin: "");
 
+        // A metric that only has limits shows their verdicts instead of a comparison.
         if (Array.Exists(rows, row => LimitVerdict(row.Key!) is not null))
-            return (Array.ConvertAll(rows, row => row with { Verdict = LimitVerdict(row.Key!) ?? "" }), "");
+            return (Array.ConvertAll(rows, row => row with { Verdict = LimitVerdict(row.Key!) ?? "" }), Margin: "");
 
         Contrast?[] contrasts = Array.ConvertAll(rows, ContrastOf);
         Contrast[] tested = [.. contrasts.OfType<Contrast>().Where(IsPrinted).Select(ForDisplay)];
@@ -86,6 +87,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         return isUnreached ? (NotReached, null) : null;
     }
 
+    /// <summary>A row's value; null if it is unmeasured. Diverged nodes of other roles than execution, and exposed starts, come from the divergence result.</summary>
     private KeyCell? CellOf(EstimateKey key)
     {
         if (PrintedRates.ArmOf(result, key.Set, key.Condition) is not { } arm)
@@ -106,8 +108,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     {
         if (row.Value is Unmeasured || Placeholder(row.Key!) is not null) return null;
         if (ContrastOf(row.Key!) is not { Verdict: not VerdictKind.NotMeasured } change) return null;
-        return change.Verdict is VerdictKind.Incomplete && ContrastText.SetWithoutCases(change) is not null
-            ? null : change;
+        bool lacksCases = change.Verdict is VerdictKind.Incomplete && ContrastText.SetWithoutCases(change) is not null;
+        return lacksCases ? null : change;
     }
 
     private Contrast? ContrastOf(EstimateKey key)
@@ -131,11 +133,11 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         return WithChange(row, isInPercent ? PairedChange.Relative(change) : PairedChange.Absolute(ForDisplay(change)));
     }
 
+    /// <summary>Whether a row shows its change: it must have a known size, and the sets must differ.</summary>
     private bool HasChange(BlockRow row, Contrast? change)
     {
-        if (change is null or { Difference: null or { Censoring: CensoringKind.InPart } } or { AreTwins: true })
-            return false;
-        if (change is { Verdict: VerdictKind.Identical, IsEqual: true } or { IsEndless: true }) return false;
+        if (change?.Difference is null or { Censoring: CensoringKind.InPart } || change.IsEndless) return false;
+        if (change.AreTwins || change is { Verdict: VerdictKind.Identical, IsEqual: true }) return false;
         return row.Bar is not null && IsPrinted(change);
     }
 
@@ -172,6 +174,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private static BlockRow WithChange(BlockRow row, FormattedValue change) =>
         row with { Change = change.Narrow.Text, ChangeInterval = change.Ends()?.Text ?? "" };
 
+    /// <summary>The interval beside a value, or the mark of a zero by construction.</summary>
     private static string Interval(KeyCell cell)
     {
         if (cell.IsZeroByConstruction) return DivergenceRows.ZeroMark;
@@ -180,6 +183,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         return value.Ends(unit, value.Low < 0 ? " to " : "-")?.Text ?? "";
     }
 
+    /// <summary>The bar that draws a value; null if it has no finite size. So a row with a bar has a usable value.</summary>
     private static ValueBar? Bar(KeyCell cell)
     {
         if (cell.Value is not { IsUnknown: false, Never: null } value || !double.IsFinite(value.Value))

@@ -17,13 +17,12 @@ internal sealed class BlockSets(ScenarioResult result)
 
     public string? SweptKey => ShowsValues ? result.Sweep?.Key : null;
 
-    /// <summary>In a curve, the sets that are compared with each other are neighbours. Others keep the order of their
-    /// estimates, also if a later one is the baseline.</summary>
+    /// <summary>All sets, in the order of the result's estimates. In a sweep of the environment, the sets of each level follow each other.</summary>
     public string[] All => field ??= result.Curve is null
         ? [.. result.Estimates.Select(estimate => estimate.Set).Intersect(result.Sets).Union(result.Sets)]
         : [.. result.Sets.GroupBy(set => SweepCurve.PlaceOf(result.LevelsOf(set))).SelectMany(same => same)];
 
-    /// <summary>What the levels in the labels stand for, such as <c> by offline share</c>; empty for nothing.</summary>
+    /// <summary>The end of a title that says what the levels in the labels stand for, such as <c>, by offline share</c>; empty without levels.</summary>
     public string Axis
     {
         get
@@ -34,7 +33,7 @@ internal sealed class BlockSets(ScenarioResult result)
         }
     }
 
-    /// <summary>The sets of Results.</summary>
+    /// <summary>The sets that Results shows: the baseline and other references, and the best of the ranking. For a search, the current set, the chosen ones and those with symptoms.</summary>
     public string[] Leading()
     {
         if (result.Tune is { } tune)
@@ -50,6 +49,7 @@ internal sealed class BlockSets(ScenarioResult result)
         return [.. All.Intersect(best.Take(MaxRanked))];
     }
 
+    /// <summary>A row's label: the set's name with any mark and remark, as in <c>low-gain° (ruled out)</c>.</summary>
     public string Label(string set)
     {
         string name = Name(set) + (result.IsInFlowGo(set) ? "" : NotInFlowGo);
@@ -66,7 +66,7 @@ internal sealed class BlockSets(ScenarioResult result)
         return SweepLabels.InFull(result, set);
     }
 
-    /// <summary>What some sets stand for.</summary>
+    /// <summary>A line for each set that has a description, from the scenario or built in.</summary>
     public IEnumerable<LabelledLine> Described(string[] shown, SetDescriptions descriptions)
     {
         foreach (string set in shown)
@@ -107,7 +107,7 @@ internal sealed class BlockSets(ScenarioResult result)
         return result.Decision?.Ranking.FirstOrDefault(placedSet => placedSet.Set == set) switch
         {
             null or { IsEligible: true } => "",
-            { Place: >= SetPlace.BreaksLimit } => "ruled out",
+            { IsRuledOut: true } => "ruled out",
             _ when result.OverriddenConditions.Any(cancelled => cancelled.IsRanked && cancelled.Set == set) =>
                 "not ranked",
             _ => ResultTables.PlaceText(result, set),

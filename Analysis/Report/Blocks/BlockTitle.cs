@@ -6,13 +6,13 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Names a metric with its period and condition, in the same words for Results and the Answer.</summary>
 internal static class BlockTitle
 {
-    /// <summary>For instance <c>median finality after the recovery (outage)</c>.</summary>
-    /// <param name="unit">It precedes the condition.</param>
+    /// <summary>A block's title, such as <c>median finality after the recovery (outage)</c>.</summary>
+    /// <param name="unit">Text to put between the period and the condition.</param>
     public static string Format(ScenarioResult result, string metric, string condition, string unit = "") =>
         Name(result, PeriodMetrics.Plain(metric)) + When(result, metric, condition) + unit
         + Where(result, metric, condition);
 
-    /// <param name="metric">Without a period.</param>
+    /// <summary>The title's first part, which names a metric. That must be given without a period.</summary>
     public static string Name(ScenarioResult result, string metric)
     {
         if (CountsOtherNodes(result, metric)) return $"{Strings.NodesOf(result.Divergence!.MainRole)} that diverged";
@@ -22,19 +22,21 @@ internal static class BlockTitle
         bool isFinality = metric == ArrivalObserver.FinalP50.Name || metric == ArrivalObserver.FinalP99.Name;
         // Beside a client's time to finality, the short name would be ambiguous.
         if (isFinality && !result.KeyMetrics.Any(ClientLatencies.Has)) return KeyMetricText.Heading(metric) + clock;
+        // The transactions' finality is shown only to explain that of blocks.
         bool isExplaining = result.Causes is not [] && !result.KeyMetrics.Any(ClientLatencies.Has);
         if (isExplaining && metric == ClientLatencies.Finality.Name) return "clients' median time to finality" + clock;
         MetricFormatter names = new(result.Labelled(ExposureValues.ForDisplay(result, metric)), []);
         return (ResultTables.IsCompared(result, metric) ? names.Absolute : "") + names.DisplayName + clock;
     }
 
-    /// <summary>What a block's values lack: their unit, or the total of which they are a part.</summary>
+    /// <summary>The part of a title that gives the values' unit, or the total of which they are a part.</summary>
     public static string Unit(ScenarioResult result, string metric)
     {
         if (ReportedMetrics.IsAboutNodes(metric) && ExposureValues.CommonNodes(result.Divergence) is { } nodes)
             return FormattableString.Invariant($", of {nodes}");
         if (RateMetrics.Find(metric) is { Role: Role.Execution }) return ", among execution nodes";
         MetricFormatter names = new(metric, []);
+        // A label is the display name, followed by the unit.
         return metric == ScheduleDrift.Drift.Name ? "" : names.Label[names.DisplayName.Length..];
     }
 
@@ -46,7 +48,7 @@ internal static class BlockTitle
         return MetricCatalogue.Named(metric).IsWindowMetric ? "" : PeriodText.Over(result, metric, condition);
     }
 
-    /// <summary>Whether the diverged nodes are those of the main role, because that is not execution.</summary>
+    /// <summary>Whether a metric counts diverged nodes, and the study is about another role than execution.</summary>
     public static bool CountsOtherNodes(ScenarioResult result, string metric) =>
         ReportedMetrics.IsAboutNodes(metric) && result.Divergence is { MainRole: not Role.Execution };
 

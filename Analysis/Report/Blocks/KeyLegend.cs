@@ -21,11 +21,12 @@ internal static class KeyLegend
         ("exposed start", "An exposed start lets a node execute blocks that its software may get wrong."),
     ];
 
+    /// <summary>The legend of some blocks: the entries of their marks, and the meanings of their verdicts.</summary>
     public static IEnumerable<string> Describe(IReadOnlyList<ResultBlock> blocks)
     {
         BlockRow[] rows = [.. blocks.SelectMany(block => block.Rows)];
         string cells = string.Join('\n', rows.SelectMany(row => row.Cells));
-        // A set's name may contain any word.
+        // A set's name may contain any word, so only the symbols of labels count.
         string marks = string.Concat(rows.SelectMany(row => row.Label).Where(letter => !char.IsAscii(letter)));
         IEnumerable<string> words = BlockTerm.All.Where(term => rows.Any(row => row.Term == term))
             .Select(term => $"{term.Word}: {term.Meaning}");
@@ -33,6 +34,7 @@ internal static class KeyLegend
         return Describe(string.Join('\n', [cells, marks, .. around])).Concat(words);
     }
 
+    /// <summary>A table with its legend before its own notes. The legend replaces the note on censored values.</summary>
     public static KeyTable? AddedTo(KeyTable? table)
     {
         if (table is null) return null;

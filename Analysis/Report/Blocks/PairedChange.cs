@@ -21,11 +21,11 @@ internal static class PairedChange
         change is { Unit: not "share", Compared.Reference: { Censoring: CensoringKind.None } baseline }
         && !(baseline.Value <= change.Margin) && Math.Abs(change.Difference!.Value) < MaxTimes * baseline.Value;
 
-    /// <summary>In percent of the baseline, with its interval.</summary>
+    /// <summary>The change in percent of the baseline, with its interval.</summary>
     public static FormattedValue Relative(Contrast change) =>
         Absolute(change).Times(1 / change.Compared.Reference!.Value, Notation.Share);
 
-    /// <summary>In the metric's unit, with its interval.</summary>
+    /// <summary>The change in the metric's unit, with its interval.</summary>
     public static FormattedValue Absolute(Contrast change)
     {
         if (change.IsWindowMetric) return ArmTable.FigureOf(change);
@@ -36,14 +36,15 @@ internal static class PairedChange
         };
     }
 
-    /// <summary>Whether the change would look like an error beside the two values.</summary>
-    public static bool DiffersFromMedians(Contrast change) =>
-        change is
-        { Difference: { Statistic: Statistic.Median } paired, Compared: ({ } estimate, { Value: > 0 } baseline) }
-        && Math.Abs(estimate.Value - baseline.Value - paired.Value) > NoticeableGap * baseline.Value;
+    /// <summary>Whether the paired change is so far from the difference of the two medians that it would look like an error beside them.</summary>
+    public static bool DiffersFromMedians(Contrast change)
+    {
+        if (change.Difference is not { Statistic: Statistic.Median } paired) return false;
+        if (change.Compared is not { Set: { } estimate, Reference: { Value: > 0 } baseline }) return false;
+        return Math.Abs(estimate.Value - baseline.Value - paired.Value) > NoticeableGap * baseline.Value;
+    }
 
-    /// <summary>The margin of a block's changes, in their unit. The levels of a curve each have their own. Empty for
-    /// none.</summary>
+    /// <summary>The equivalence margin of a block's changes, in their unit; empty for none. It is a range if the margins differ, as between the levels of a sweep.</summary>
     public static string Margin(Contrast[] changes, bool isInPercent)
     {
         double[] sizes = [.. changes

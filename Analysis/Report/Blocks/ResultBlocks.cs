@@ -9,6 +9,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Builds the Results section and the details, for every output format. A block is a small table of one
 /// metric, with a row per set or condition. All blocks have the same columns, whatever the study.</summary>
+/// <remarks><see cref="BlockChoice"/> picks the metrics, <see cref="BlockSets"/> the sets and <see cref="BlockRows"/> fills the rows. This class puts them together, with titles, a caption and notes.</remarks>
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
 {
@@ -46,11 +47,12 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         };
     }
 
+    /// <summary>Whether a row's change differs so much from its value minus the baseline's that it needs a note.</summary>
     private bool HasSurprisingChange(BlockRow row) => row is { Change: not "", Key: { } key }
         && result.Find(key.Metric, key.Set, key.Condition)?.VersusBaseline is { } change
         && PairedChange.DiffersFromMedians(change);
 
-    /// <summary>Counts and means have intervals of one level, so they can share their headings.</summary>
+    /// <summary>Heads counts, shares and means alike as "value" if there are several kinds. Their intervals have the same level, so the blocks can then share one header.</summary>
     private static ResultBlock[] UnderOneHeading(ResultBlock[] blocks)
     {
         if (blocks.Where(block => block.Level is MeanLevel).DistinctBy(block => block.Statistic).Count() < 2)
@@ -98,7 +100,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         };
     }
 
-    /// <summary>With one set, the values to compare are those of its conditions and periods.</summary>
+    /// <summary>A block for a scenario with one set. Its rows are the conditions and periods.</summary>
     private ResultBlock OfOnlySet(string metric, IEnumerable<BlockSubject> subjects)
     {
         IEnumerable<(string, EstimateKey)> places = subjects
@@ -127,6 +129,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
             isMedian ? MedianLevel : MeanLevel, rows, new BlockNotes(result, rows, nameOf).All(isDetailed));
     }
 
+    /// <summary>The heading of a block's column of values.</summary>
     private string StatisticOf(string metric, bool isMedian)
     {
         if (metric == ScheduleDrift.Drift.Name) return "state";
@@ -154,11 +157,12 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         if (MetricsOf(blocks).Any(DependsOnWindow))
             caption += $", observed for {PeriodText.Length(result.Divergence!)}";
         if (sets.SweptKey is { } key) caption += $", by {key}";
-        bool isCompared = blocks.SelectMany(block => block.Rows)
-            .Any(row => row is { Change: not "" } or
-            { Verdict: not ("" or BlockRows.LimitMet or BlockRows.LimitBroken or BlockRows.LimitOpen) });
+        bool isCompared = blocks.SelectMany(block => block.Rows).Any(ComparesWithBaseline);
         return isCompared ? $"{caption}, vs {Baseline()}" : caption;
     }
+
+    private static bool ComparesWithBaseline(BlockRow row) => row.Change is not ""
+        || row.Verdict is not ("" or BlockRows.LimitMet or BlockRows.LimitBroken or BlockRows.LimitOpen);
 
     private bool DependsOnWindow(string metric) =>
         MetricCatalogue.Named(metric).IsWindowMetric && PeriodText.Over(result, metric) is not "";
@@ -187,7 +191,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
 
     private static string[] MetricsOf(ResultBlock[] blocks) => [.. blocks.Select(block => block.Rows[0].Key!.Metric)];
 
-    /// <summary>The note under Results; null for none.</summary>
+    /// <summary>The warning under Results that a slower network can have a lower latency; null if it does not apply.</summary>
     private static string? SlownessNote(ScenarioResult result)
     {
         if (result.Causes is [] || ReportedMetrics.AreLoweredBySlowness(result)) return null;

@@ -24,13 +24,14 @@ internal static class ShortTailText
         return $"The runs of {Strings.Capped(sets.Distinct(), "and")} are too short for a latency's high quantiles.";
     }
 
-    /// <summary>In simulated time; null if the runs are long enough, or some stalled.</summary>
+    /// <summary>The simulated length that all runs need for their quantiles; null if they are long enough, or some stalled.</summary>
     public static double? NeededSeconds(ScenarioResult result)
     {
         double?[] needs = [.. All(result).Select(tail => tail.NeededSeconds)];
         return needs.Contains(null) ? null : needs.Max();
     }
 
+    /// <summary>The quantiles in Results, and those of bounds, for which the runs are too short.</summary>
     public static ShortTail[] All(ScenarioResult result)
     {
         IEnumerable<EstimateKey> limited = result.Bounds.Where(bound => bound.Cause is UnknownCause.ShortTail)

@@ -12,13 +12,13 @@ internal sealed record EstimateRow(string Set, string Condition, string Metric, 
     /// <summary>The metric whose caveats apply; null if the catalogue has none.</summary>
     public MetricDefinition? Source { get; init; }
 
-    /// <inheritdoc cref="Estimated.IsTimed"/>
+    /// <summary>Whether a rate depends on protocol timing, which time compression does not scale.</summary>
     public bool IsTimed { get; init; }
 
     /// <summary>The counts behind a share; null for other values.</summary>
     public RateResult? Count { get; init; }
 
-    /// <summary>Replaces the estimate's statistic if the value is the smallest or largest of the runs.</summary>
+    /// <summary><c>min</c> or <c>max</c> if the value is the smallest or largest of the runs. It replaces the estimate's statistic.</summary>
     public string? Extreme { get; init; }
 
     public (string Set, string Condition, string Metric) Key => (Set, Condition, Metric);
@@ -27,9 +27,9 @@ internal sealed record EstimateRow(string Set, string Condition, string Metric, 
         Of(metricEstimate.Set, metricEstimate.Condition, MetricCatalogue.Named(metricEstimate.Metric)) with
         { Unit = metricEstimate.Unit, Estimate = metricEstimate.Estimate };
 
-    /// <summary>A metric's row without a value, from which to derive its parts.</summary>
+    /// <summary>A metric's row without a value, from which to derive others.</summary>
     public static EstimateRow Of(string set, string condition, MetricDefinition metric) =>
-        new(set, condition, metric.Name, metric.Unit, null) { Source = metric };
+        new(set, condition, metric.Name, metric.Unit, Estimate: null) { Source = metric };
 
     public static EstimateRow OfShare(string set, string condition, string name, RateResult? rate) =>
         new(set, condition, name, "share", rate?.Share) { Count = rate };
@@ -38,7 +38,7 @@ internal sealed record EstimateRow(string Set, string Condition, string Metric, 
     public static RateResult? AmongRuns(int events, int runs) =>
         runs == 0 ? null : RateResult.Of(Frequency.OfRuns(Enumerable.Range(0, runs).Select(run => run < events)));
 
-    /// <summary>Another value of the same metric. Its own name keeps it out of a selection by that metric.</summary>
+    /// <summary>A row for another value of the same metric, named <c>metric:name</c>, so that a script that selects the metric does not get it.</summary>
     public EstimateRow Part(string name, IntervalEstimate? estimate) =>
         this with { Metric = $"{Metric}:{name}", Estimate = estimate };
 

@@ -2,11 +2,10 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The columns of a table's factors, with numbers in base units.</summary>
+/// <summary>Builds the CSV columns of a sweep's factors, with numbers in base units.</summary>
 internal static class FactorColumns
 {
-    /// <summary>A column for each factor. If only some of its levels are numbers, a second one has all as written.
-    /// </summary>
+    /// <summary>A column for each factor. If only some of its levels are numbers, a second column, ending in <c>-text</c>, has all levels as written.</summary>
     /// <param name="taken">The other headings. A factor that has the name of one gets the prefix <c>factor-</c>.
     /// </param>
     public static IEnumerable<Column<TRow>> List<TRow>(

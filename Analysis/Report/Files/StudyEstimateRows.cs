@@ -7,8 +7,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The rows of <see cref="EstimatesCsv"/> for comparisons, and for kinds of study with a table of their own.
-/// </summary>
+/// <summary>The further rows of <see cref="EstimatesCsv"/>: the differences and other values beside each estimate, and the results of maps, grids, rare causes, sensitivity, robustness and orderings.</summary>
 internal sealed class StudyEstimateRows(ScenarioResult result)
 {
     private const string VsBaseline = "vs-baseline";
@@ -49,9 +48,8 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
             yield return row.Part("mean",
                 new(mean, Statistic.Mean, median.Runs) { Censoring = estimate.MeanCensoring });
         yield return row.Share("runs-with-any", estimate.RunsWithAny);
-        if (result.KeyMetrics.Select(PeriodMetrics.Plain)
-            .Contains(PeriodMetrics.Plain(estimate.Metric)))
-            yield return row.Part(VsBaseline, estimate.VersusBaseline?.Difference);
+        bool isKeyMetric = result.KeyMetrics.Select(PeriodMetrics.Plain).Contains(PeriodMetrics.Plain(estimate.Metric));
+        if (isKeyMetric) yield return row.Part(VsBaseline, estimate.VersusBaseline?.Difference);
         if (row.Source != ScheduleDrift.Drift) yield break;
 
         Measurement[] runs = KeyMetricText.RunsOf(result, estimate.Set, estimate.Condition);
@@ -62,7 +60,7 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
     private IEnumerable<EstimateRow> Variants(SensitivityAnswer answer)
     {
         EstimateRow row = RowOf(answer.Set, answer.Metric);
-        if (answer.Reference is not null) row = row.Part(VsBaseline, null);
+        if (answer.Reference is not null) row = row.Part(VsBaseline, estimate: null);
         yield return row.Part("as-assumed", answer.Assumed.Estimate);
         foreach (VariantEffect variant in answer.Variants)
         {
@@ -87,10 +85,14 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
         yield return Fraction(mechanism.Name, "orderings:stuck", mechanism.With(OrderingOutcome.Stuck).Length, all);
         if (mechanism.ExecutionPausedSeconds is { } paused)
             yield return RowOf(mechanism.Name, WindowMetrics.Paused.Name)
-                .Part("as-planned", new(paused, Statistic.Mean, 1));
+                .Part("as-planned", new(paused, Statistic.Mean, Runs: 1));
     }
 
     /// <summary>A share of cases that were all tried. They are no random sample, so it has no interval.</summary>
-    private EstimateRow Fraction(string set, string name, int events, int total) => OfShare(set, BaseCase, name,
-        total == 0 ? null : new(events, total, new((double)events / total, Statistic.Share, result.Seeds)));
+    private EstimateRow Fraction(string set, string name, int events, int total)
+    {
+        if (total == 0) return OfShare(set, BaseCase, name, rate: null);
+        IntervalEstimate share = new((double)events / total, Statistic.Share, result.Seeds);
+        return OfShare(set, BaseCase, name, new RateResult(events, total, share));
+    }
 }

@@ -43,6 +43,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         RateResult? nodes = arm.Find(role) is { } main ? RateResult.Of(main.Nodes) : null;
         return
         [
+            // The share of execution nodes is a metric, and so has its row already.
             OfShare(set, condition, $"diverged-{Strings.NameOf(role)}-share", role is Role.Execution ? null : nodes),
             .. KindsOfStart(arm, condition),
             .. ImpactResult.Of(arm.Impact)?.Measures.SelectMany(measure => Impact(set, condition, measure)) ?? [],
@@ -69,7 +70,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
 
     private static EstimateRow[] Impact(string set, string condition, ImpactEstimate measure)
     {
-        EstimateRow row = new(set, condition, measure.Name, measure.Unit, null) { IsTimed = true };
+        EstimateRow row = new(set, condition, measure.Name, measure.Unit, Estimate: null) { IsTimed = true };
         return
         [
             row.Part("before", measure.Before), row.Part("peak", measure.Peak), row.Part("after", measure.After),
@@ -79,7 +80,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
 
     private IEnumerable<EstimateRow> Phases(ChangeLatency sample) =>
         from measure in sample.Measures
-        let row = new EstimateRow(sample.Set, sample.Condition ?? BaseCase, measure.Name, measure.Unit, null)
+        let row = new EstimateRow(sample.Set, sample.Condition ?? BaseCase, measure.Name, measure.Unit, Estimate: null)
         from part in (EstimateRow[])
             [row.Part("before", measure.Before), row.Part("during", measure.During), row.Part("after", measure.After)]
         select part with { IsTimed = true };

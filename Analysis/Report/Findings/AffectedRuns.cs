@@ -13,24 +13,31 @@ internal static class AffectedRuns
     private const string Unknown = "not identified";
 
     /// <summary>Completes an occurrence with its runs. A finding that is not about single runs has none.</summary>
-    public static Occurrence Added(FindingRule rule, Occurrence occurrence, ScenarioResult result) =>
-        (occurrence.IsIn ?? rule.IsIn) is not { } isIn ? occurrence : occurrence with
-        {
-            Runs = [.. result.Samples.Where(sample => sample.Scope == result.AsSampled(occurrence.Scope)
-                || sample.Scope with { Set = null } == occurrence.Scope).SelectMany(sample => sample.Runs).Where(isIn)],
-        };
+    public static Occurrence Added(FindingRule rule, Occurrence occurrence, ScenarioResult result)
+    {
+        if ((occurrence.IsIn ?? rule.IsIn) is not { } isAffected) return occurrence;
+        IEnumerable<Measurement> runs = result.Samples.Where(IsInScope).SelectMany(sample => sample.Runs);
+        return occurrence with { Runs = [.. runs.Where(isAffected)] };
+
+        // An occurrence without a set covers all sets.
+        bool IsInScope(ScopedRuns sample) =>
+            sample.Scope == result.AsSampled(occurrence.Scope) || sample.Scope with { Set = null } == occurrence.Scope;
+    }
 
     /// <summary>An occurrence's causes, the most frequent first; null if it has none, or none were stored.</summary>
     public static FindingCause[]? Causes(FindingRule rule, Occurrence occurrence)
     {
-        IEnumerable<FindingCause> perRun = rule.OwnCauses is { } ownCauses ? occurrence.Runs.SelectMany(ownCauses)
-            : Blockers(rule, occurrence).Select(found => new FindingCause(NameOf(found.Blocker.Cause), 1, found.Run,
-                found.Blocker.Height > 0 ? found.Blocker.Height : null,
-                [.. found.Blocker.Nodes.Select(node => new CauseNode(node.Name, NameOf(node.How), node.Image))]));
+        IEnumerable<FindingCause> perRun = rule.OwnCauses is { } ownCauses
+            ? occurrence.Runs.SelectMany(ownCauses)
+            : Blockers(rule, occurrence).Select(found => ToCause(found.Run, found.Blocker));
         FindingCause[] causes = [.. perRun.GroupBy(found => found.Cause)
             .Select(same => same.First() with { Runs = same.Count() }).OrderByDescending(found => found.Runs)];
         return causes is [] ? null : causes;
     }
+
+    private static FindingCause ToCause(RunKey run, Blocker blocker) =>
+        new(NameOf(blocker.Cause), Runs: 1, run, Block: blocker.Height > 0 ? blocker.Height : null,
+            [.. blocker.Nodes.Select(node => new CauseNode(node.Name, NameOf(node.How), node.Image))]);
 
     /// <summary>A sentence on the causes of stalls, after a space; empty for other findings. It counts runs only
     /// within one set and condition.</summary>
@@ -44,7 +51,8 @@ internal static class AffectedRuns
             return lacksCauses ? " The build that simulated these runs stored no causes." : "";
         }
 
-        if (causes is [var only] && !all.SelectMany(occurrence => occurrence.Keys).Except(only.Runs).Any())
+        bool explainsAllRuns = !all.SelectMany(occurrence => occurrence.Keys).Except(causes[0].Runs).Any();
+        if (causes is [var only] && explainsAllRuns)
             return only.Name is Unknown ? $" Cause {Unknown}." : $" Cause: {only.Name}.";
         if (all.Any(occurrence => occurrence.Scope != all[0].Scope)) return "";
         return $" Causes: "
@@ -70,7 +78,7 @@ internal static class AffectedRuns
             .GroupBy(found => found.Blocker.Cause is StallCause.NotIdentified ? Unknown : found.Blocker.Row().Name,
                 found => found.Run)
             .Select(same => (Name: same.Key, Runs: same.Distinct().ToArray()))
-            .OrderBy(cause => (-cause.Runs.Length, cause.Name is Unknown)),
+            .OrderByDescending(cause => cause.Runs.Length).ThenBy(cause => cause.Name is Unknown),
     ];
 
     /// <summary>Lines with the command that explains each warning.</summary>
@@ -113,10 +121,11 @@ internal static class AffectedRuns
         }
     }
 
+    /// <summary>The blocker of each affected run whose record has causes; none if the finding has no blockers.</summary>
     private static IEnumerable<(RunKey Run, Blocker Blocker)> Blockers(FindingRule rule, Occurrence occurrence)
     {
         if ((occurrence.CauseIn ?? rule.CauseIn) is not { } causeIn) return [];
         return occurrence.Runs.Where(run => !run.Lacks(NotStored.Causes))
-            .Select(run => (run.Key, causeIn(run) ?? new Blocker(StallCause.NotIdentified, 0, [])));
+            .Select(run => (run.Key, causeIn(run) ?? new Blocker(StallCause.NotIdentified, Height: 0, Nodes: [])));
     }
 }

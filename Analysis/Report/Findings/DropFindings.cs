@@ -7,7 +7,7 @@ internal static class DropFindings
 {
     public const string Code = "dropped-transactions";
 
-    /// <summary>What follows <c>35% of transactions</c>.</summary>
+    /// <summary>The end of a sentence that begins like <c>35% of transactions</c>.</summary>
     public const string Predicate = "were dropped from full pools";
 
     public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>All findings of one code, as every format prints them.</summary>
+/// <summary>All occurrences of one kind of finding in a result, such as the halts in every set and condition, with the sentence that every format prints for them.</summary>
 /// <param name="Code">The finding's code; empty for free text from the caller.</param>
 /// <param name="Severity">Determines where the finding is printed.</param>
 /// <param name="Content">One plain sentence, or a few.</param>
@@ -11,7 +11,8 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
     public string Text => Content.Text;
 
     /// <summary>The rule that detected it. Free text gets an empty rule.</summary>
-    public FindingRule Rule { get; private init; } = new(Code, null, Severity, _ => [], text => text.Each(), "");
+    public FindingRule Rule { get; private init; } =
+        new(Code, label: null, Severity, detect: _ => [], say: text => text.Each(), meaning: "");
 
     public IReadOnlyList<Occurrence> Occurrences { get; init; } = [];
 
@@ -21,10 +22,10 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
     /// <summary>Whether the report's conclusion already states this finding.</summary>
     public bool IsInAnswer => Occurrences.Any(occurrence => occurrence.IsInAnswer);
 
-    /// <inheritdoc cref="Occurrence.IsLate"/>
+    /// <summary>Whether some of its runs had the problem only after an upgrade's observation window.</summary>
     public bool IsLate => Occurrences.Any(occurrence => occurrence.IsLate);
 
-    /// <summary>Whether "What happened" counts its runs. Otherwise its sentence is its row.</summary>
+    /// <summary>Whether the table "What happened" counts its runs by set. Otherwise its row there is just its sentence.</summary>
     public bool CountsRuns => Occurrences.Count > 0 && Rule.Label is not null
         && Occurrences.All(occurrence => occurrence is { Scope.Set: not null, Evidence: { Runs: > 0, OfRuns: > 0 } });
 
@@ -51,10 +52,11 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
         .GroupBy(occurrence => occurrence.Scope)
         .Select(same => Of(Rule, [.. same], result, isShort: false).Line);
 
+    /// <summary>Whether the finding is only a note, as the Answer states it already, or it merely follows from a divergence.</summary>
     private static bool IsNote(Occurrence[] found) =>
         found.Any(occurrence => occurrence.IsInAnswer) || found.All(occurrence => occurrence.FollowsDivergence);
 
-    /// <summary>Converts this diagnostic to machine-readable findings, one per occurrence.</summary>
+    /// <summary>The findings of result.json, one per occurrence.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="setOf">Maps a label to its set.</param>
     public IEnumerable<ResultFinding> Findings(ScenarioResult result, Func<string?, string?> setOf) =>

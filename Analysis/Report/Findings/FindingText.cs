@@ -42,10 +42,13 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
         + (NameOf(result, occurrence) is { } set ? $" of {set}" : "") + Places.Under(result, occurrence.Scope);
 
     /// <summary>The occurrence's set name; null if the result has only one set.</summary>
-    public static string? NameOf(ScenarioResult result, Occurrence occurrence) =>
-        result.Sets.Count > 1 && ((result.IsArmStudy ? null : occurrence.Name) ?? occurrence.Scope.Set) is { } set
-            ? SweepLabels.InFull(result, set)
-            : null;
+    public static string? NameOf(ScenarioResult result, Occurrence occurrence)
+    {
+        if (result.Sets.Count <= 1) return null;
+        // In an upgrade study, the scope has the arm's label already.
+        string? set = (result.IsArmStudy ? null : occurrence.Name) ?? occurrence.Scope.Set;
+        return set is null ? null : SweepLabels.InFull(result, set);
+    }
 
     /// <summary>Joins distinct details; null if there are none.</summary>
     public static RichText? Details(params IEnumerable<RichText?> details) =>
@@ -53,12 +56,12 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
 
     private static RichText Parenthesized(RichText? detail) => detail is null ? "" : Say($" ({detail})");
 
-    private RichText When() =>
-        (all.Min(occurrence => occurrence.Evidence.FirstSeconds),
-            all.Max(occurrence => occurrence.Evidence.LastSeconds)) switch
-        {
-            (_, 0) => ", from the start",
-            ({ } first, { } last) => Say($", at {Notation.ForTime(last).Range(first, last)}"),
-            _ => "",
-        };
+    private RichText When()
+    {
+        double? earliest = all.Min(occurrence => occurrence.Evidence.FirstSeconds);
+        double? latest = all.Max(occurrence => occurrence.Evidence.LastSeconds);
+        if (latest is 0) return ", from the start";
+        if (earliest is not { } first || latest is not { } last) return "";
+        return Say($", at {Notation.ForTime(last).Range(first, last)}");
+    }
 }

@@ -8,7 +8,7 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detectors and sentences for losses of liveness: halts and outages.</summary>
+/// <summary>Detects and words losses of liveness. A <em>halt</em> is a stall that counts as a failure, as the run or its observation window ended in it, or operators had to repair it. An <em>outage</em> is any other stall of a minute or more.</summary>
 internal static class HaltFindings
 {
     public const string FormatChange = "after a change of the message format";
@@ -23,8 +23,10 @@ internal static class HaltFindings
     public static IEnumerable<Occurrence> Halts(ScenarioResult result)
     {
         Occurrence[] listed = ListedHalts(result);
-        // A result that was evaluated without its scenario lists no problems.
-        return result.Runs == 0 ? listed : listed.Concat(
+        if (result.Runs == 0) return listed;
+
+        // Add the halts that only the runs' symptoms show: a result that was evaluated without its scenario lists no problems.
+        return listed.Concat(
             from found in SymptomFindings.In(result, SymptomKind.Halt)
             where !listed.Any(candidate => Covers(result.AsSampled(candidate.Scope), found.Sample.Scope))
             let kind = KindOf(found.Symptom.Worst.Run)
@@ -76,7 +78,10 @@ internal static class HaltFindings
     public static RichText SayHalts(FindingText text)
     {
         string[] leads = [.. text.All.Select(occurrence => LeadOf(occurrence.Evidence.Cause!)).Distinct()];
-        return text.For(text.All.GroupBy(occurrence => occurrence.Scope).Select(same => same.First() with
+        IEnumerable<Occurrence> byScope = text.All.GroupBy(occurrence => occurrence.Scope).Select(Merge);
+        return text.For(byScope).InRuns(leads is [var only] ? only : "Finalization or sealing halted");
+
+        static Occurrence Merge(IEnumerable<Occurrence> same) => same.First() with
         {
             Evidence = same.First().Evidence with
             {
@@ -85,14 +90,17 @@ internal static class HaltFindings
                 LastSeconds = same.Max(occurrence => occurrence.Evidence.LastSeconds),
             },
             Detail = FindingText.Details(same.Select(occurrence => occurrence.Detail)),
-        })).InRuns(leads is [var only] ? only : "Finalization or sealing halted");
+        };
     }
 
-    /// <summary>The stages that halted for good; null if some halt has an <see cref="Ending"/>.</summary>
-    public static RichText? Halted(Occurrence[] occurrences) => occurrences.Any(
-        occurrence => Ending(occurrence) is not null) ? null
-        : ProblemLabels.Causes(occurrences, occurrence => occurrence.Evidence.Cause is "sealing"
-            ? "sealing" : "finalization") + " halted";
+    /// <summary>The clause on permanent halts, such as <c>sealing halted</c>; null if some halt ended, or still may.</summary>
+    public static RichText? Halted(Occurrence[] occurrences)
+    {
+        if (occurrences.Any(occurrence => Ending(occurrence) is not null)) return null;
+        return ProblemLabels.Causes(occurrences, StageOf) + " halted";
+
+        static string StageOf(Occurrence halt) => halt.Evidence.Cause is "sealing" ? "sealing" : "finalization";
+    }
 
     /// <summary>The label of a halt that ended, or still may; null for any other.</summary>
     public static string? Ending(Occurrence occurrence) => occurrence.Evidence.Cause switch
@@ -153,6 +161,7 @@ internal static class HaltFindings
             isSeveral ? occurrence with { Detail = occurrence.Size!.Plainly } : occurrence)).ListPlaces()
             + (layer.Key.IsOpen ? ", until the run ended" : ", and then resumed"))) + ".";
 
+    /// <summary>The occurrence of an arm's halts of one kind, with parts for those within the observation window and after it.</summary>
     private static Occurrence WithParts(ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery)
     {
         ILookup<bool, RunHalt> isLate = halts.ToLookup(halt => !halt.IsInWindow);
@@ -169,7 +178,6 @@ internal static class HaltFindings
     {
         HaltKind kind = halts[0].Kind;
         ILookup<ulong, RunStall?> stalls = halts.ToLookup(halt => halt.Seed, halt => halt.Stall);
-        bool hasCauses = result.Samples.Any(sample => sample.Runs is [{ Disruptions: not null }, ..]);
         return place with
         {
             IsIn = run => stalls.Contains(run.Key.Seed),
@@ -182,22 +190,30 @@ internal static class HaltFindings
                 FirstSeconds = halts.Min(halt => halt.Since).TotalSeconds,
                 LastSeconds = halts.Max(halt => halt.Since).TotalSeconds,
             },
-            Status = result.Problems.Where(problem => problem.IsInDivergence && problem.IsHalt
-                && ProblemFindings.Detect(problem).Scope == place.Scope).Select(problem => problem.Status)
-                    .DefaultIfEmpty().Max(),
+            Status = result.Problems.Where(IsProblemOfArm).Select(problem => problem.Status).DefaultIfEmpty().Max(),
             Detail = FindingText.Details(
-                kind is HaltKind.ExecutionFork && !hasCauses ? $"an execution fork in {Count(halts.Length, "run")}"
-                    : kind is HaltKind.SealPoolOverflow ? $"too many candidate seals in {Count(halts.Length, "run")}"
-                    : kind is HaltKind.Recovered
-                        ? RecoveryText.Outages(recovery) ?? RepairedLength(halts.Select(halt => halt.Stall!.Run))
-                    : null,
+                DetailOfKind(result, halts, recovery),
                 EndedByItself(halts),
                 late > 0 ? UpgradeFindings.Late(late) : null,
                 UnreadableText(halts.Sum(halt => halt.UnreadableMessages))),
         };
+
+        bool IsProblemOfArm(ResultProblem problem) =>
+            problem.IsInDivergence && problem.IsHalt && ProblemFindings.Detect(problem).Scope == place.Scope;
     }
 
-    /// <summary>The length of the stalls that count only because the window closed; null for none.</summary>
+    /// <summary>What a sentence adds about halts of one kind; null for nothing.</summary>
+    private static RichText? DetailOfKind(ScenarioResult result, RunHalt[] halts, ArmRecovery? recovery)
+    {
+        HaltKind kind = halts[0].Kind;
+        bool hasCauses = result.Samples.Any(sample => sample.Runs is [{ Disruptions: not null }, ..]);
+        if (kind is HaltKind.ExecutionFork && !hasCauses) return $"an execution fork in {Count(halts.Length, "run")}";
+        if (kind is HaltKind.SealPoolOverflow) return $"too many candidate seals in {Count(halts.Length, "run")}";
+        if (kind is not HaltKind.Recovered) return null;
+        return RecoveryText.Outages(recovery) ?? RepairedLength(halts.Select(halt => halt.Stall!.Run));
+    }
+
+    /// <summary>A clause on the stalls that count as halts only because the window closed during them, and that later ended; null for none.</summary>
     private static RichText? EndedByItself(RunHalt[] halts)
     {
         CensoredValue[] lengths = [.. halts.Select(halt => halt.Stall).OfType<RunStall>()

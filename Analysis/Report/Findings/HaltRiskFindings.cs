@@ -5,7 +5,7 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects where critical chunks give no halt risk, or one that the direct runs contradict.</summary>
+/// <summary>Warns about halt risks that are estimated from critical chunks: where the method does not apply, so that halted runs are counted directly, and where that count contradicts the estimate.</summary>
 internal static class HaltRiskFindings
 {
     /// <summary>The false-alarm rate of a whole study.</summary>
@@ -14,12 +14,13 @@ internal static class HaltRiskFindings
     public static IEnumerable<Occurrence> Direct(ScenarioResult result) =>
         from arm in result.HaltRisk?.Arms ?? []
         where arm.DirectBecause is not null
+        let setsAlike = result.HaltRisk!.Arms
+            .Where(other => (other.Condition, other.DirectBecause) == (arm.Condition, arm.DirectBecause))
+            .Select(other => other.Set)
         select new Occurrence(ScopeOf(result, arm),
             new FindingEvidence(arm.Halts.Total, arm.Halts.Total) { Cause = arm.DirectBecause })
         {
-            Detail = "The halt risk of " + Joined(result.HaltRisk!.Arms.Where(other =>
-                    (other.Condition, other.DirectBecause) == (arm.Condition, arm.DirectBecause))
-                    .Select(other => other.Set), "and")
+            Detail = "The halt risk of " + Joined(setsAlike, "and")
                 + $"{MetricFormatter.Under(arm.Condition, result)} is from direct runs: critical chunks do not cover "
                 + $"{arm.DirectBecause}.",
         };
@@ -30,9 +31,9 @@ internal static class HaltRiskFindings
         where arm.Condition is not ArmHaltRisk.ByChance
         let risk = arm.AsWritten!.Risk
         let halts = arm.Halts
-        where Math.Min(Binomial.CDF(risk.Low!.Value, halts.Total, halts.Events),
-            Binomial.CDF(1 - risk.High!.Value, halts.Total, halts.Total - halts.Events))
-            < Alpha / (2 * result.HaltRisk!.Arms.Count)
+        let chanceOfSoFew = Binomial.CDF(risk.Low!.Value, halts.Total, halts.Events)
+        let chanceOfSoMany = Binomial.CDF(1 - risk.High!.Value, halts.Total, halts.Total - halts.Events)
+        where Math.Min(chanceOfSoFew, chanceOfSoMany) < Alpha / (2 * result.HaltRisk!.Arms.Count)
         select new Occurrence(ScopeOf(result, arm),
             new FindingEvidence(halts.Events, halts.Total) { Value = risk.Value })
         {

@@ -6,7 +6,7 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects the harms of a network that keeps finalizing and sealing blocks.</summary>
+/// <summary>Detects and words two harms of a network that keeps finalizing and sealing blocks: collection stalls, or the epoch runs off schedule.</summary>
 internal static class HarmFindings
 {
     /// <summary>Two sizes count as different if their ratio exceeds this.</summary>
@@ -38,6 +38,7 @@ internal static class HarmFindings
         + (occurrences.All(occurrence => occurrence.IsOpen)
             ? " (still at the end of a run)" : "");
 
+    /// <summary>Says how far the epoch was off: by the error when the runs ended, or else at the epoch's end, or else by the drift rate.</summary>
     public static RichText RanOffSchedule(Occurrence[] occurrences)
     {
         string side = ProblemLabels.Causes(occurrences, occurrence => occurrence.Evidence.Cause!);
@@ -49,7 +50,7 @@ internal static class HarmFindings
         return $"the epoch was on course to end {ProblemLabels.LargestShare(occurrences)} {side}";
     }
 
-    /// <summary>A remark on the worst run's drift if the pooled drift would hide it; otherwise empty.</summary>
+    /// <summary>A remark on the worst run's drift if the pooled drift would hide it; otherwise null.</summary>
     public static Sequel? WorstDrift(Occurrence[] occurrences)
     {
         if (FindEpochError(occurrences) is not null) return null;
@@ -74,6 +75,7 @@ internal static class HarmFindings
     public static IEnumerable<Occurrence> OffSchedule(ScenarioResult result) =>
         from found in SymptomFindings.In(result, SymptomKind.OffSchedule)
         let drift = ScheduleDrift.Compute(found.Sample.Runs)
+        // Without a drift rate, the occurrence gives the error at the end of the runs.
         where drift is not null || !found.Symptom.IsConsequence
         let mean = drift ?? found.Symptom.Worst.Size!.Value.Value
         let side = mean < 0 ? "early" : "late"

@@ -3,8 +3,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Sets apart the runs that had a problem only after the counted period, so that an answer has one count of
-/// it: that of its metric. result.json keeps the count over whole runs.</summary>
+/// <summary>Splits a finding into the runs that had the problem within an upgrade's observation window (the counted period), and those that had it only later. The first count then agrees with the problem's metric, which covers only the window. result.json keeps the count over whole runs.</summary>
 internal static class LateFindings
 {
     /// <summary>A finding within the counted period, and then after it. A part without runs is left out.</summary>
@@ -30,9 +29,11 @@ internal static class LateFindings
         if (result.KeyMetrics.Contains(metric)) return metric;
         // The table on new consensus rules has the halts of whole runs.
         if (rule.Rank is not OutcomeRank.Halt || result.Subject is AnswerSubject.Rules) return null;
-        return result.Subject.IsUpgrade() || result is not { IsArmStudy: false, RareCause: null } ? metric : null;
+        bool countsByWindow = result.Subject.IsUpgrade() || result.IsArmStudy || result.RareCause is not null;
+        return countsByWindow ? metric : null;
     }
 
+    /// <summary>Splits an occurrence by the window's metric: an affected run in which that is 0 had the problem later.</summary>
     private static IEnumerable<Occurrence> ByMetric(Occurrence whole, string metric)
     {
         ILookup<bool, Measurement> isLate = whole.Runs.ToLookup(run => run[metric] == 0);

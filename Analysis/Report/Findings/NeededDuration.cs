@@ -6,11 +6,11 @@ namespace FlowSim.Analysis.Report;
 /// needs.</summary>
 internal static class NeededDuration
 {
-    /// <summary>The key and its value, in quotes; null if the runs are long enough.</summary>
+    /// <summary>The key <c>duration</c> with the value to write, in quotes; null if the runs are long enough.</summary>
     public static string? Find(ScenarioResult result) =>
         Seconds(result) is { } seconds ? PeriodText.DurationKey(seconds) : null;
 
-    /// <summary>In the time of the scenario file, which is real in a study and simulated in a script.</summary>
+    /// <summary>The needed duration; null if the runs are long enough. It is in the scenario file's time, which is real in an upgrade study and simulated otherwise.</summary>
     public static double? Seconds(ScenarioResult result)
     {
         double? planned = WindowEnd(result);
@@ -18,12 +18,9 @@ internal static class NeededDuration
         double? periods = ShortRuns.FindAll(result).Concat(Unfinished(result))
             .Where(sample => planned is null || !sample.HasUnfinishedRollout).Select(sample => sample.NeededSeconds)
             .Append(ShortTailText.NeededSeconds(result)).Max();
-        double?[] needs =
-        [
-            planned, periods * (result.IsStudy ? result.TimeCompression?.Factor ?? 1 : 1),
-            result.Problems.Max(problem => problem.NeededSeconds),
-        ];
-        // A curve's need follows from the findings, which may quote this duration.
+        double compression = result.IsStudy ? result.TimeCompression?.Factor ?? 1 : 1;
+        double?[] needs = [planned, periods * compression, result.Problems.Max(problem => problem.NeededSeconds)];
+        // A sweep's need comes last, as it is computed from the findings, which may in turn quote this duration.
         return needs.Max() ?? new UnjudgedLevels(result).NeededSeconds();
     }
 
@@ -32,6 +29,7 @@ internal static class NeededDuration
         || ShortRuns.FindAll(result).Concat(Unfinished(result)).Any()
         || new UnjudgedLevels(result).NeededSeconds() is not null;
 
+    /// <summary>Whether runs ended before their observation window or their rollout did.</summary>
     public static bool CutsPlanShort(ScenarioResult result) =>
         WindowEnd(result) is not null || ShortRuns.FindAll(result).Any(sample => sample.HasUnfinishedRollout);
 

@@ -4,7 +4,7 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Reports the keys that take effect in no run, and the sets and conditions that changed none.</summary>
+/// <summary>Detects and words the finding on inputs without effect: keys that take effect in no run, and sets or conditions whose runs are identical to their baseline's.</summary>
 internal static class NoEffectFindings
 {
     /// <summary>One occurrence per cause. Its <c>cause</c> lists the keys' paths.</summary>
@@ -53,9 +53,8 @@ internal static class NoEffectFindings
         if (input is not { Kind: VariedKind.Set, Reference: { } reference }) return null;
         var differing = result.LevelsOf(input.Name).Zip(result.LevelsOf(reference))
             .Where(pair => pair.First.Text != pair.Second.Text).ToArray();
-        if (differing is not [({ ForDisplay.Nodes: { } nodes }, var other)] || nodes != other.ForDisplay.Nodes)
-            return null;
-        return $"the shares round down to the same {nodes.Text()}";
+        if (differing is not [var (level, referenceLevel)] || level.ForDisplay.Nodes is not { } nodes) return null;
+        return nodes == referenceLevel.ForDisplay.Nodes ? $"the shares round down to the same {nodes.Text()}" : null;
     }
 
     /// <summary>Whether the sentences on idle keys already say why something changed no run.</summary>
@@ -71,6 +70,7 @@ internal static class NoEffectFindings
     private static bool IsVariant(UnchangedInput input) =>
         input.Kind is VariedKind.Variant or VariedKind.BuiltInVariant;
 
+    /// <summary>Whether an unchanged input is reported. A built-in variant, which the user cannot fix, is reported only if no variant changed a run.</summary>
     public static bool IsFinding(ScenarioResult result, UnchangedInput input) =>
         input.Kind is not VariedKind.BuiltInVariant || result.Unchanged.NoVariantDiffers;
 

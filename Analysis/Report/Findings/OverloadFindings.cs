@@ -20,9 +20,8 @@ internal static class OverloadFindings
                 .GroupBy(pair => pair.overload.Stage).OrderBy(same => same.Key))
             {
                 Occurrence found = OfStage(sample, stage.ToDictionary());
-                Occurrence? trend = trends.Find(occurrence => result.AsSampled(occurrence.Scope) == sample.Scope
-                    && found.Evidence.Metric is { } load
-                    && (occurrence.Evidence.Metric is null || occurrence.Evidence.Metric == load));
+                Occurrence? trend = trends.Find(candidate =>
+                    result.AsSampled(candidate.Scope) == sample.Scope && Explains(found, candidate));
                 if (trend is not null) trends.Remove(trend);
                 yield return trend is null ? found : WithTrend(found, trend);
             }
@@ -31,16 +30,20 @@ internal static class OverloadFindings
         foreach (Occurrence trend in trends) yield return trend;
     }
 
+    /// <summary>Whether an overloaded stage explains a trend: one in its own load, or one that names no stage.</summary>
+    private static bool Explains(Occurrence overload, Occurrence trend) =>
+        overload.Evidence.Metric is { } load && (trend.Evidence.Metric is null || trend.Evidence.Metric == load);
+
     public static RichText Say(FindingText text)
     {
         List<RichText> sentences =
         [
             .. from stage in text.All.Where(occurrence => !occurrence.IsTrendOnly)
                    .GroupBy(occurrence => OverloadText.Clause([occurrence.Overload!]))
-               select text.For(stage)
-                   .InRuns(MetricFormatter.Capitalized(stage.Key), stage.Any(occurrence => occurrence.IsLowerBound)
+               let advice = stage.Any(occurrence => occurrence.IsLowerBound)
                    ? "latencies that grow with the length of the run are lower bounds"
-                   : null),
+                   : null
+               select text.For(stage).InRuns(MetricFormatter.Capitalized(stage.Key), advice),
         ];
         Occurrence[] trends = [.. text.All.Where(occurrence => occurrence.IsTrendOnly)];
         if (trends.Length > 0) sentences.Insert(0, text.For(trends).Each());
@@ -56,9 +59,12 @@ internal static class OverloadFindings
     public static RichText? Overloaded(Occurrence[] occurrences)
     {
         if (Name(occurrences) is not { } stages) return null;
-        if (occurrences.MaxBy(occurrence => occurrence.Overload!.Load)!.Overload is { Stage: LoadedStage.Gossip } gossip
-            && occurrences.All(occurrence => occurrence.Overload!.Stage is LoadedStage.Gossip))
-            return RichText.Say($"{OverloadText.Clause([gossip])} ({OverloadText.Rates(gossip)})");
+        if (occurrences.All(occurrence => occurrence.Overload!.Stage is LoadedStage.Gossip))
+        {
+            Overload worst = occurrences.MaxBy(occurrence => occurrence.Overload!.Load)!.Overload!;
+            return RichText.Say($"{OverloadText.Clause([worst])} ({OverloadText.Rates(worst)})");
+        }
+
         RichText[] capacities =
             [.. occurrences.Select(occurrence => (RichText)OverloadText.Capacity(occurrence.Overload!)).Distinct()];
         return stages + (capacities is [var only] ? RichText.Say($" (capacity {only})") : "");
@@ -81,7 +87,7 @@ internal static class OverloadFindings
         };
     }
 
-    /// <summary>A trend keeps the scope, metric and value that its problem has in result.json.</summary>
+    /// <summary>Merges a stage's overload with the trend that it explains. The scope, metric and value are the trend's, so that they agree with its problem in result.json.</summary>
     private static Occurrence WithTrend(Occurrence found, Occurrence trend) => found with
     {
         Scope = trend.Scope,

@@ -15,22 +15,27 @@ internal static class ProblemFindings
     public static Func<ScenarioResult, IEnumerable<Occurrence>> Detect(ProblemKind kind) =>
         result => Where(result, kind).Select(Detect);
 
-    public static Occurrence Detect(ResultProblem problem) => new(
-        new FindingScope(problem.Set, problem.Condition) { Stratum = problem.Stratum, LostNodes = problem.LostNodes },
-        (problem.OfRuns == 0 ? new FindingEvidence() : new FindingEvidence(problem.Runs, problem.OfRuns)) with
+    public static Occurrence Detect(ResultProblem problem)
+    {
+        FindingScope scope =
+            new(problem.Set, problem.Condition) { Stratum = problem.Stratum, LostNodes = problem.LostNodes };
+        FindingEvidence counts = problem.OfRuns == 0 ? new() : new(problem.Runs, problem.OfRuns);
+        FindingEvidence evidence = counts with
         {
             Metric = problem.Metric,
             Value = problem.Value,
             FirstSeconds = problem.FirstSeconds,
             LastSeconds = problem.LastSeconds,
-        })
-    {
-        Status = problem.Status,
-        IsIn = problem.Example is { } example ? run => run.Key == example : null,
-        Unmeasured = problem.Kind is ProblemKind.ProtocolViolation ? problem.Example : null,
-        Affected = problem.Affected,
-        Detail = problem.Detail?.TrimEnd('.'),
-    };
+        };
+        return new(scope, evidence)
+        {
+            Status = problem.Status,
+            IsIn = problem.Example is { } example ? run => run.Key == example : null,
+            Unmeasured = problem.Kind is ProblemKind.ProtocolViolation ? problem.Example : null,
+            Affected = problem.Affected,
+            Detail = problem.Detail?.TrimEnd('.'),
+        };
+    }
 
     /// <summary>
     /// Detects forks in the result's problem list. A standalone divergence result has no such list, so its arms are
@@ -41,7 +46,7 @@ internal static class ProblemFindings
         : UpgradeFindings.InArms(result, arm => arm.ForkedRuns, (arm, occurrence) =>
             occurrence with { Evidence = occurrence.Evidence with { OfRuns = arm.Runs + arm.ForkedRuns } });
 
-    /// <summary>All incorrect seals, of which only those that fail the job are problems.</summary>
+    /// <summary>Detects all incorrect seals. Those that the scenario does not allow are also problems, and fail the check.</summary>
     public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result)
     {
         ResultProblem[] failing = [.. Where(result, ProblemKind.IncorrectSeal)];
@@ -88,6 +93,7 @@ internal static class ProblemFindings
         return RobustnessText.CountLosses(result.Robustness, set);
     }
 
+    /// <summary>Detects the overloads that a growing latency shows. A problem with a metric names the stage's load; one without has its own text.</summary>
     public static IEnumerable<Occurrence> Overloads(ScenarioResult result) =>
         from problem in Where(result, ProblemKind.Overload)
         let occurrence = Detect(problem)

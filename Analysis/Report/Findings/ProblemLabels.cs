@@ -3,9 +3,10 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says in a clause what some occurrences of a finding have in common, with the largest size.</summary>
+/// <summary>Words the labels of problems for the Answer and the table "What happened": what some occurrences of a finding have in common.</summary>
 internal static class ProblemLabels
 {
+    /// <summary>The label with the largest size, such as <c>Sealing stalled for 5 min</c>, if the finding has sizes.</summary>
     public static RichText Describe(FindingGroup finding, Occurrence[] occurrences)
     {
         FindingRule rule = finding.Rule;
@@ -15,10 +16,13 @@ internal static class ProblemLabels
         return label + rule.Qualifier?.Invoke(occurrences);
     }
 
-    /// <summary>The same without any value.</summary>
-    public static string Name(FindingGroup finding, Occurrence[] occurrences) =>
-        finding.Rule.Clause is null || finding.Rule.Rank is OutcomeRank.Halt ? Describe(finding, occurrences).Text
-            : MetricFormatter.Capitalized(finding.Rule.Name?.Invoke(occurrences) ?? finding.Rule.Label!);
+    /// <summary>The label without any size. A halt's clause has none, and so is used as it is.</summary>
+    public static string Name(FindingGroup finding, Occurrence[] occurrences)
+    {
+        FindingRule rule = finding.Rule;
+        if (rule.Clause is null || rule.Rank is OutcomeRank.Halt) return Describe(finding, occurrences).Text;
+        return MetricFormatter.Capitalized(rule.Name?.Invoke(occurrences) ?? rule.Label!);
+    }
 
     public static bool IsAboutOneRun(ScenarioResult result) =>
         result is { Runs: 1, Samples.Count: <= 1, Conditions.Count: 1 };
@@ -31,7 +35,7 @@ internal static class ProblemLabels
         return $"{(isFinal ? " at" : ", from")} {Notation.ForTime(onset).Text(onset)}";
     }
 
-    /// <summary>Names the causes of some occurrences: with "and" if every affected run has them all.</summary>
+    /// <summary>Lists the causes of some occurrences: with "and" if every affected run has them all, and otherwise with "or".</summary>
     public static string Causes(Occurrence[] occurrences, Func<Occurrence, string> nameOf)
     {
         bool isEachInAll = occurrences.GroupBy(nameOf).All(same => Runs(same) == Runs(occurrences));
@@ -41,7 +45,7 @@ internal static class ProblemLabels
             all.SelectMany(occurrence => occurrence.Affected).Distinct().Count();
     }
 
-    /// <summary>The largest share. That of one run, or the pooled drift of one set, is exact.</summary>
+    /// <summary>The largest share, such as <c>up to 35%</c>. That of one run, or one set's pooled drift (which has a metric), has no "up to".</summary>
     public static RichText LargestShare(Occurrence[] occurrences) =>
         (occurrences is [{ Evidence: { Runs: 1 } or { Metric: not null } }] ? "" : "up to ")
         + MetricFormatter.Percent(occurrences.Max(occurrence => Math.Abs(occurrence.Evidence.Value!.Value)));

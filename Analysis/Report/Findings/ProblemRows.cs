@@ -5,7 +5,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The runs of one set and condition that have a problem.</summary>
-/// <param name="IsLowerBound">Whether it is unknown how far the runs with its several kinds overlap.</param>
+/// <param name="IsLowerBound">Whether more runs may be affected: the problem has several kinds, and it is unknown how far their runs overlap.</param>
 internal sealed record RunCount(int Runs, int OfRuns, RunKey? Example, bool IsLowerBound = false)
 {
     public double Share => (double)Runs / OfRuns;
@@ -15,20 +15,21 @@ internal sealed record RunCount(int Runs, int OfRuns, RunKey? Example, bool IsLo
 internal sealed record ProblemRow(FindingGroup Finding, string Label,
     IReadOnlyDictionary<FindingScope, RunCount> Counts)
 {
+    /// <summary>Whether it is a kind or cause under its finding's row.</summary>
     public bool IsPart { get; init; }
 
-    /// <inheritdoc cref="KeyCell.Event"/>
+    /// <summary>What the row counts: the finding's code, followed by the kind if the row is of one.</summary>
     public string Event { get; init; } = Finding.Code;
 }
 
 /// <summary>Counts the runs that have each finding, by set and condition, for the rows of "What happened".</summary>
 internal static class ProblemRows
 {
-    /// <summary>Errors, then symptoms by their gravity, then other findings. Losses are last, as most restarts have
-    /// some.</summary>
-    public static IEnumerable<FindingGroup> InOrder(IEnumerable<FindingGroup> all) => all.OrderBy(finding =>
-        (finding.Severity is not FindingSeverity.Error, (int?)finding.Rule.Symptom ?? int.MaxValue,
-            finding.Rule is { Rank: OutcomeRank.Losses, Mention: Mention.Never }));
+    /// <summary>Sorts findings: errors, then symptoms by their severity, then the others. Lost transactions are last, as most restarts lose some.</summary>
+    public static IEnumerable<FindingGroup> InOrder(IEnumerable<FindingGroup> all) => all
+        .OrderByDescending(finding => finding.Severity is FindingSeverity.Error)
+        .ThenBy(finding => (int?)finding.Rule.Symptom ?? int.MaxValue)
+        .ThenBy(finding => finding.Rule is { Rank: OutcomeRank.Losses, Mention: Mention.Never });
 
     /// <summary>A finding's row, a row for each of its kinds if it has several, and its causes.</summary>
     public static IEnumerable<ProblemRow> List(ScenarioResult result, FindingGroup finding)
@@ -56,6 +57,7 @@ internal static class ProblemRows
         all.GroupBy(occurrence => result.AsSampled(occurrence.Scope))
             .ToDictionary(same => same.Key, same => Count([.. same]));
 
+    /// <summary>The distinct runs that have any of one scope's occurrences.</summary>
     private static RunCount Count(Occurrence[] same)
     {
         int max = same.Max(occurrence => occurrence.Evidence.Runs!.Value),
@@ -75,13 +77,15 @@ internal static class ProblemRows
             .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Rule, same),
                 (same, cause) => (Scope: same.Key, cause.Name, cause.Runs)).ToArray();
         var byName = causes.ToLookup(cause => cause.Name);
-        return whole.Finding.Occurrences.GroupBy(whole.Finding.Rule.KindOf)
+
+        // A cause is ranked by the most runs that it has in any one kind and scope.
+        IEnumerable<string> names = whole.Finding.Occurrences.GroupBy(whole.Finding.Rule.KindOf)
             .SelectMany(kind => kind.GroupBy(occurrence => occurrence.Scope))
             .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Rule, same))
-            .OrderByDescending(entry => entry.Runs.Length)
-            .DistinctBy(entry => entry.Name)
-            .Select(cause => new ProblemRow(whole.Finding, $"cause: {cause.Name}", byName[cause.Name].ToDictionary(
-                entry => entry.Scope,
-                entry => new RunCount(entry.Runs.Length, whole.Counts[entry.Scope].OfRuns, entry.Runs[0]))));
+            .OrderByDescending(cause => cause.Runs.Length).Select(cause => cause.Name).Distinct();
+        return names.Select(name => new ProblemRow(whole.Finding, $"cause: {name}", CountsOf(name)));
+
+        Dictionary<FindingScope, RunCount> CountsOf(string name) => byName[name].ToDictionary(cause => cause.Scope,
+            cause => new RunCount(cause.Runs.Length, whole.Counts[cause.Scope].OfRuns, Example: cause.Runs[0]));
     }
 }

@@ -12,7 +12,7 @@ internal static class ProblemScopes
     {
         FindingGroup[] all = [.. findings.SelectMany(finding => LateFindings.Split(result, BySet(result, finding)))];
 
-        // Each ordering is only one of a mechanism's runs.
+        // In a study of orderings each set is one ordering, but the report shows mechanisms.
         if (result.Limitations is { } orderings)
             return Regrouped(result, all, set => orderings.MechanismOf.GetValueOrDefault(set, set));
         bool isGrid = result.PlannedSubject is AnswerSubject.Scores;
@@ -62,7 +62,8 @@ internal static class ProblemScopes
             };
     }
 
-    /// <param name="nameOf">The group of a set; null if another set has the same runs.</param>
+    /// <summary>Replaces each set by its group, in a result and in its findings.</summary>
+    /// <param name="nameOf">The name of a set's group; null to drop the set, as another has the same runs.</param>
     private static (ScenarioResult, FindingGroup[]) Regrouped(
         ScenarioResult result, FindingGroup[] findings, Func<string, string?> nameOf)
     {
@@ -83,12 +84,11 @@ internal static class ProblemScopes
 
         FindingScope Regroup(FindingScope scope) => scope with { Set = nameOf(scope.Set!) };
 
-        Occurrence InGroup(Occurrence occurrence) => occurrence with
+        Occurrence InGroup(Occurrence occurrence)
         {
-            Scope = Regroup(occurrence.Scope),
-            Evidence =
-                occurrence.Evidence with
-                { OfRuns = Math.Max(occurrence.Evidence.OfRuns ?? 0, runs[Regroup(occurrence.Scope)].Count()) },
-        };
+            FindingScope scope = Regroup(occurrence.Scope);
+            int ofRuns = Math.Max(occurrence.Evidence.OfRuns ?? 0, runs[scope].Count());
+            return occurrence with { Scope = scope, Evidence = occurrence.Evidence with { OfRuns = ofRuns } };
+        }
     }
 }

@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects users' procedures that did not keep to their rollout.</summary>
+/// <summary>Detects and words the problems of an upgrade procedure that a user wrote: it took longer than allowed, or left nodes on the old image.</summary>
 internal static class ProcedureFindings
 {
     public static IEnumerable<Occurrence> Overruns(ScenarioResult result) =>
@@ -26,8 +26,11 @@ internal static class ProcedureFindings
     public static int? MostLeft(IReadOnlyList<Measurement> runs) =>
         runs.All(OnlyLeftNodes) ? (int?)runs.Max(run => run[ProcedureObserver.Left.Name]) : null;
 
-    private static bool OnlyLeftNodes(Measurement run) =>
-        run[ProcedureObserver.Left.Name] is > 0 and var left && run[SkippedActions.Count.Name] == left;
+    private static bool OnlyLeftNodes(Measurement run)
+    {
+        double? leftNodes = run[ProcedureObserver.Left.Name];
+        return leftNodes > 0 && run[SkippedActions.Count.Name] == leftNodes;
+    }
 
     private static bool Overran(Measurement run) => run[ProcedureObserver.Overrun.Name] > 0;
 }

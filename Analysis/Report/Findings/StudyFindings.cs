@@ -7,23 +7,18 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>
-/// Detectors of what weakens a study's conclusion: broken limits, small samples, and gaps in stored runs.
-/// </summary>
+/// <summary>Detects the findings that weaken a study's conclusion, and are not about what happened in its runs: broken limits, caveats of the plan, overridden conditions, small samples, and gaps in stored runs.</summary>
 internal static class StudyFindings
 {
     /// <summary>The fewest seeds with a random outage that count as sufficient evidence.</summary>
     private const int MinOutages = 5;
 
-    /// <summary>
-    /// Warns of each limit that a set in <c>Concerned</c> breaks in some runs, under its worst condition. For a
-    /// scenario's only set, also warns of limits that it may break. The report's conclusion may omit such a limit,
-    /// because the median meets it or the scenario asks about something else.
-    /// </summary>
+    /// <summary>Warns of each limit that an endorsed set breaks in some runs, under its worst condition. For a scenario's only set, also warns of limits that it may break. The report's conclusion may omit such a limit, because the median meets it or the scenario asks about something else.</summary>
     public static IEnumerable<Occurrence> Limits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
         Concerned(result).SelectMany(set => LimitText.Select(result, set))
             .Where(limit => limit.Runs > 0 || result.Sets.Count == 1)
-            .OrderByDescending(limit => (limit.State, (double)limit.Runs / Math.Max(1, limit.OfRuns)))
+            .OrderByDescending(limit => limit.State)
+            .ThenByDescending(limit => (double)limit.Runs / Math.Max(1, limit.OfRuns))
             .DistinctBy(limit => (limit.Set, limit.Limit))
             .Select(limit => Detect(result, limit));
 
@@ -35,22 +30,20 @@ internal static class StudyFindings
     public static IEnumerable<string> OnlyBreach(FindingGroup finding) =>
         finding.Occurrences.DistinctBy(occurrence => occurrence.Scope).Count() == 1 ? [finding.Text] : [];
 
-    private static Occurrence Detect(ScenarioResult result, LimitResult limit) => new(
-        new FindingScope(limit.Set, limit.Condition == result.Conditions[0] ? null : limit.Condition),
-        (limit.Runs > 0 ? new FindingEvidence(limit.Runs, limit.OfRuns) : new FindingEvidence()) with
-        {
-            Metric = limit.Metric,
-            Value = limit.Worst ?? limit.Estimate?.Value,
-            Cause = NameOf(limit.State),
-        })
+    private static Occurrence Detect(ScenarioResult result, LimitResult limit)
     {
-        IsIn = limit.Runs > 0 && (limit.Worst ?? limit.Estimate?.Value) is { } worst
-            ? run => run[limit.Metric] == worst
-            : null,
-        Label = $"The limit {limit.InPercent} was "
-            + (limit.Estimate?.CensoredRuns > 0 ? "broken or its value censored" : "broken"),
-        Detail = Text(result, limit),
-    };
+        FindingScope scope = new(limit.Set, limit.Condition == result.Conditions[0] ? null : limit.Condition);
+        FindingEvidence counts = limit.Runs > 0 ? new(limit.Runs, limit.OfRuns) : new();
+        double? worst = limit.Worst ?? limit.Estimate?.Value;
+        return new(scope, counts with { Metric = limit.Metric, Value = worst, Cause = NameOf(limit.State) })
+        {
+            // Only the worst run is selected, as an example.
+            IsIn = limit.Runs > 0 && worst is not null ? run => run[limit.Metric] == worst : null,
+            Label = $"The limit {limit.InPercent} was "
+                + (limit.Estimate?.CensoredRuns > 0 ? "broken or its value censored" : "broken"),
+            Detail = Text(result, limit),
+        };
+    }
 
     public static IEnumerable<Occurrence> LowHeadroom(ScenarioResult result) =>
         from set in result.Tune?.Chosen ?? []
@@ -98,6 +91,7 @@ internal static class StudyFindings
     public static IEnumerable<Occurrence> NoScenarioFile(ScenarioResult result) =>
         Gaps(result, gap => gap <= Measures.NotStored.TimeCompression);
 
+    /// <summary>Detects the other data that stored runs lack. The enum lists the gaps of a missing scenario file first, up to <c>TimeCompression</c>.</summary>
     public static IEnumerable<Occurrence> NotStored(ScenarioResult result) =>
         Gaps(result, gap => gap > Measures.NotStored.TimeCompression);
 
@@ -156,10 +150,10 @@ internal static class StudyFindings
     public static RichText SayLargeOperators(FindingText text) =>
         OperatorText.Sentences([.. text.All.Select(occurrence => occurrence.Large!)]);
 
-    public static IEnumerable<Occurrence> Overrides(
-        ScenarioResult result) => result.OverriddenConditions.Select(cancelled =>
-        new Occurrence(new FindingScope(cancelled.Set, cancelled.Variant),
-            new FindingEvidence { Cause = cancelled.Keys }));
+    public static IEnumerable<Occurrence> Overrides(ScenarioResult result) =>
+        from cancelled in result.OverriddenConditions
+        select new Occurrence(
+            new FindingScope(cancelled.Set, cancelled.Variant), new FindingEvidence { Cause = cancelled.Keys });
 
     public static RichText SayOverrides(FindingText text) => OverrideText.Say(
         text.All.Select(occurrence =>

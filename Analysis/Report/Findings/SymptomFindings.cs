@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 internal static class SymptomFindings
 {
     /// <summary>A detector for a kind of symptom.</summary>
-    /// <param name="ofArms">Finds it in the arms of an upgrade, where it can also name strata and the window.</param>
+    /// <param name="ofArms">Detects the symptom in the arms of an upgrade, where it can also name strata and the window. Its occurrences replace those of the same scopes.</param>
     public static Func<ScenarioResult, IEnumerable<Occurrence>> Detect(
         SymptomKind kind, Func<ScenarioResult, IEnumerable<Occurrence>>? ofArms = null) => result =>
     {
@@ -30,13 +30,18 @@ internal static class SymptomFindings
         ProblemLabels.LargestShare([.. occurrences]) + " of scripts failed in the worst two minutes";
 
     /// <summary>Opens with the largest share, as in <c>Up to 74% of transactions were not sealed</c>.</summary>
-    public static RichText SayShare(FindingText text, string predicate) =>
-        text.For(text.All.Select(occurrence => text.All.All(other => Equals(other.Detail, occurrence.Detail))
-            ? occurrence with { Detail = null } : occurrence))
-                .InRuns((text.All.Sum(occurrence => occurrence.Evidence.Runs) > 1 ? "Up to " : "")
-            + Say($"{MetricFormatter.Percent(text.All.Max(occurrence => occurrence.Evidence.Value!.Value))} of "
-            + $"transactions {predicate}"));
+    public static RichText SayShare(FindingText text, string predicate)
+    {
+        // A share that all occurrences have is in the opening, and need not be repeated as their detail.
+        bool isDetailShared = text.All.All(occurrence => Equals(occurrence.Detail, text.All[0].Detail));
+        FindingText places =
+            text.For(text.All.Select(occurrence => isDetailShared ? occurrence with { Detail = null } : occurrence));
+        string upTo = text.All.Sum(occurrence => occurrence.Evidence.Runs) > 1 ? "Up to " : "";
+        double largest = text.All.Max(occurrence => occurrence.Evidence.Value!.Value);
+        return places.InRuns(upTo + Say($"{MetricFormatter.Percent(largest)} of transactions {predicate}"));
+    }
 
+    /// <summary>Says whether epoch fallback mode ended in the affected runs; null if some run did not store that.</summary>
     public static Sequel? EndOfFallback(Occurrence[] occurrences)
     {
         Measurement[] runs = [.. occurrences.SelectMany(occurrence => occurrence.Runs)];
@@ -48,12 +53,15 @@ internal static class SymptomFindings
 
     /// <summary>Names a failed DKG as the cause of epoch fallback mode; null unless one failed in each run. Halted runs
     /// do not count, as a halt causes both.</summary>
-    public static string? BlameFailedDkg(Occurrence[] occurrences) => occurrences.All(found =>
-        found.Runs is [_, ..] runs && runs.All(run => run[Metrics.EpochMetrics.DkgSuccess.Name] < 1
-            && run.ForkedSince is null && !CensoredValues.EndsHalted(run)
-            && Symptoms.Detect(run).Any(symptom => symptom.Cause?.Cause is StallCause.EpochFallback)))
-        ? ", because the DKG failed"
-        : null;
+    public static string? BlameFailedDkg(Occurrence[] occurrences)
+    {
+        bool isAlwaysDkg = occurrences.All(found => found.Runs.Count > 0 && found.Runs.All(FellBackAfterFailedDkg));
+        return isAlwaysDkg ? ", because the DKG failed" : null;
+    }
+
+    private static bool FellBackAfterFailedDkg(Measurement run) => run[Metrics.EpochMetrics.DkgSuccess.Name] < 1
+        && run.ForkedSince is null && !CensoredValues.EndsHalted(run)
+        && Symptoms.Detect(run).Any(symptom => symptom.Cause?.Cause is StallCause.EpochFallback);
 
     public static RichText SayCrashLoops(FindingText text) =>
         text.InRuns(MetricFormatter.Capitalized(CrashText.Clause(text.All.SelectMany(occurrence => occurrence.Runs))));
@@ -64,6 +72,7 @@ internal static class SymptomFindings
         where symptom.Kind == kind
         select (sample, symptom);
 
+    /// <summary>The occurrence of a sample's symptom, with the count, value and detail that its kind has.</summary>
     public static Occurrence Detect(ScopedRuns sample, SharedSymptom symptom)
     {
         ILookup<RunKey, Blocker?> causes =
@@ -79,8 +88,8 @@ internal static class SymptomFindings
                 && (symptom.Kind is SymptomKind.CrashLoop
                     || symptom.Each.All(runSymptom => Harm.Halt.IsIn(runSymptom.Run))),
         };
-        (double largest, int nodes) =
-            (symptom.Worst.Size?.Value ?? 0, symptom.Each.Sum(runSymptom => runSymptom.Nodes.Count));
+        double largest = symptom.Worst.Size?.Value ?? 0;
+        int nodes = symptom.Each.Sum(runSymptom => runSymptom.Nodes.Count);
         string upTo = symptom.Each.Count > 1 ? "up to " : "";
         string[] names = [.. symptom.Each.SelectMany(runSymptom => runSymptom.Nodes).Distinct()];
         int max = symptom.Each.Max(runSymptom => runSymptom.Nodes.Count);
@@ -89,10 +98,10 @@ internal static class SymptomFindings
         return symptom.Kind switch
         {
             SymptomKind.UnsealedTransactions or SymptomKind.FailedScripts =>
-                With(null, largest, upTo + MetricFormatter.Percent(largest)),
+                With(count: null, largest, upTo + MetricFormatter.Percent(largest)),
             SymptomKind.CrashLoop =>
                 With(nodes, largest, CrashText.Extent(symptom), NameOf(CrashLoops.MainCause(symptom.Worst.Run))),
-            SymptomKind.StuckNodes => With(nodes, null, who),
+            SymptomKind.StuckNodes => With(nodes, value: null, who),
             SymptomKind.NodesBehind => With(nodes, largest, $"{who}, by {upTo}{Count((int)largest, "block")}"),
             SymptomKind.UnverifiedSeals =>
                 Unverified([.. symptom.Each.Select(runSymptom => (int)runSymptom.Size!.Value.Value)]),

@@ -44,14 +44,26 @@ internal static class UnfinishedFindings
         return Is(occurrence, ProblemKind.ActionTooLate) ? "An action came too late" : "The simulation ended too early";
     }
 
-    public static string? Advice(Occurrence[] all) => !Is(all[0], ProblemKind.NodesDueBack) ? null
-        : (all.Any(occurrence => occurrence.IsLowerBound) ? "they may yet diverge, so " : "")
-            + $"write {all[0].Duration} to observe their return";
+    /// <summary>The advice to run until the nodes are back; null for other causes.</summary>
+    public static string? Advice(Occurrence[] all)
+    {
+        if (!AwaitsNodes(all[0])) return null;
+        string reason = all.Any(occurrence => occurrence.IsLowerBound) ? "they may yet diverge, so " : "";
+        return $"{reason}write {all[0].Duration} to observe their return";
+    }
 
-    public static IEnumerable<string> Remedies(FindingGroup finding) => finding.Occurrences.GroupBy(LeadOf).SelectMany(
-        same => Advice([.. same]) is { } advice ? [$"Some nodes were not back at the end; {advice}."]
-            : same.DistinctBy(occurrence => occurrence.Evidence.Cause)
-                .Select(occurrence => $"{same.Key}: {occurrence.Detail}."));
+    /// <summary>A sentence for each cause, on what to change in the scenario.</summary>
+    public static IEnumerable<string> Remedies(FindingGroup finding)
+    {
+        return finding.Occurrences.GroupBy(LeadOf).SelectMany(RemediesOf);
+
+        static IEnumerable<string> RemediesOf(IGrouping<string, Occurrence> same)
+        {
+            if (Advice([.. same]) is { } advice) return [$"Some nodes were not back at the end; {advice}."];
+            return same.DistinctBy(occurrence => occurrence.Evidence.Cause)
+                .Select(occurrence => $"{same.Key}: {occurrence.Detail}.");
+        }
+    }
 
     private static bool Is(Occurrence occurrence, ProblemKind kind) => occurrence.Evidence.Cause == NameOf(kind);
 }

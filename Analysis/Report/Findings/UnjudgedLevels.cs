@@ -5,10 +5,10 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Names the levels of an environment that the runs cannot judge, which are no pass.</summary>
+/// <summary>Finds the levels of a sweep of the environment whose runs are too short to judge the epoch schedule. They show no problem, but must not be reported as having none.</summary>
 internal sealed class UnjudgedLevels(ScenarioResult result)
 {
-    /// <summary>Enough to judge the schedule after a warm-up.</summary>
+    /// <summary>Enough views to judge the schedule after a warm-up.</summary>
     private const int AmpleViews = 3 * DriftPeriods.JudgedViews;
 
     private HashSet<string?> Troubled => field ??=
@@ -27,13 +27,17 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
         where ScheduleDrift.IsStored(run) && !ScheduleDrift.IsKnown(run)
         select (point.Level, run);
 
-    /// <summary>The length with which the runs would show the first problem; null if they are long enough.</summary>
-    public double? NeededSeconds() => result is not { Curve: not null, IsArmStudy: false } ? null : Unjudged
-        .SelectMany(
-            entry => new[] { 2 * entry.Run.Periods?.End.TotalSeconds, AmpleViews * entry.Run[ViewTimes.Mean.Name] })
-        .Max();
+    /// <summary>The run length that would judge those levels: enough views, and at least twice the present length. Null if the runs are long enough.</summary>
+    public double? NeededSeconds()
+    {
+        if (result.Curve is null || result.IsArmStudy) return null;
+        return Unjudged.SelectMany(entry => NeedsOf(entry.Run)).Max();
 
-    /// <summary>Null if all levels before the first problem could be judged.</summary>
+        static double?[] NeedsOf(Measurement run) =>
+            [2 * run.Periods?.End.TotalSeconds, AmpleViews * run[ViewTimes.Mean.Name]];
+    }
+
+    /// <summary>A sentence that names those levels; null if all levels before the first problem could be judged.</summary>
     public string? Text()
     {
         string[] levels = [.. Unjudged.Select(entry => entry.Level.ForDisplay.Text).Distinct()];

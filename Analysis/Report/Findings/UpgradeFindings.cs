@@ -6,7 +6,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects the problems of an upgrade that a divergence rate alone would hide.</summary>
+/// <summary>Detects the problems of an upgrade that a divergence rate alone would hide. Each detector is named after its finding, and gives one occurrence per affected arm. "Late" means after the observation window, which no rate covers.</summary>
 internal static class UpgradeFindings
 {
     public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result) => InArms(result,
@@ -92,7 +92,7 @@ internal static class UpgradeFindings
             IsIn = run => arm.RunsWithSkippedAction.Contains(run.Key),
         });
 
-    /// <summary>The sentences on plan deviations. A gate that stops a rollout has done its job.</summary>
+    /// <summary>One sentence for each kind of deviation from the plan.</summary>
     public static RichText PlanDeviationText(FindingText text) => RichText.Join(" ", text.All.Select(Deviation)
         .GroupBy(entry => entry.What, entry => entry.Where)
         .Select(same => text.For(same).InRuns(same.Key)));
@@ -106,23 +106,19 @@ internal static class UpgradeFindings
             }]
             : [];
 
-    /// <summary>
-    /// Lists every arm of every stratum, each with a template <c>Occurrence</c> that holds its set, condition and run
-    /// count.
-    /// </summary>
-    public static IEnumerable<(DivergenceArm Arm, Occurrence Place)> Arms(ScenarioResult result) =>
-        from sample in result.Divergence is { } whole ? [new StratumSample(null, whole, [])]
-            : result.RareCause?.Samples ?? []
-        from arm in sample.Result.Arms
-        let scope = new FindingScope(arm.Set, arm.Condition)
-        {
-            Stratum = sample.Stratum,
-            LostNodes = sample.LostNodes,
-        }
-        select (arm, new Occurrence(scope, new FindingEvidence(null, arm.Runs))
-        {
-            Name = arm.OwnName,
-        });
+    /// <summary>Lists every arm of every stratum. Its <c>Place</c> is a template for occurrences, with the arm's set, condition and run count.</summary>
+    public static IEnumerable<(DivergenceArm Arm, Occurrence Place)> Arms(ScenarioResult result)
+    {
+        IEnumerable<StratumSample> samples = result.Divergence is { } whole
+            ? [new StratumSample(Stratum: null, whole, Runs: [])]
+            : result.RareCause?.Samples ?? [];
+        return
+            from sample in samples
+            from arm in sample.Result.Arms
+            let scope = new FindingScope(arm.Set, arm.Condition)
+            { Stratum = sample.Stratum, LostNodes = sample.LostNodes }
+            select (arm, new Occurrence(scope, new FindingEvidence(OfRuns: arm.Runs)) { Name = arm.OwnName });
+    }
 
     /// <summary>One occurrence per arm with affected runs.</summary>
     public static IEnumerable<Occurrence> InArms(ScenarioResult result, Func<DivergenceArm, int> runs,
@@ -132,6 +128,7 @@ internal static class UpgradeFindings
         let occurrence = arm.Place with { Evidence = arm.Place.Evidence with { Runs = runs(arm.Arm) } }
         select addDetails?.Invoke(arm.Arm, occurrence) ?? occurrence;
 
+    /// <summary>The sentence opening for a deviation from the plan, and the occurrence with the detail that goes with it.</summary>
     public static (string What, Occurrence Where) Deviation(Occurrence occurrence) => occurrence switch
     {
         { IsByGate: true } => ("An upgraded node failed, so the health gate stopped the rollout", occurrence),

@@ -28,8 +28,9 @@ internal sealed class ArmOverview(ScenarioResult result)
     private bool IsAboutDivergence => metric == WindowMetrics.Diverged.Name;
 
     public static bool Applies(ScenarioResult result) =>
-        result is { Arms.Count: > 0 } and not { Decision: null, Curve: null };
+        result.IsArmStudy && (result.Decision is not null || result.Curve is not null);
 
+    /// <summary>The overview of a study's risks. If no node can diverge, it shows the upgrade's costs instead.</summary>
     public Overview Build(FigureCharts figures)
     {
         if (BugTable.Applies(result))
@@ -39,7 +40,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         return Overview.From(figures.Values ?? figures.Rates.Headline, Differences());
     }
 
-    /// <summary>Each arm's stall of finalization.</summary>
+    /// <summary>The overview of each arm's stall of finalization.</summary>
     public Overview OfLiveness(FigureCharts figures) =>
         figures.Sweep.Length > 0 ? Overview.From(figures.Sweep) : Overview.From(figures.Values, Differences());
 
@@ -52,7 +53,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     {
         StudyArm[] arms = [.. sets.Select(set => ArmLabels.ArmOf(result, set))];
         return Overview.From([.. ChartedMetrics.Select(Chart)])
-            .WithCards(result, arms.Select(arm => Number(arm with { Label = arm.Series }, metric, null)));
+            .WithCards(result, arms.Select(arm => Number(arm with { Label = arm.Series }, metric, change: null)));
 
         Intervals Chart(string shown)
         {
@@ -67,7 +68,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         }
     }
 
-    /// <summary>A set's key numbers. They have the baseline of Results and the details.</summary>
+    /// <summary>The cards of a set's arms, with changes from the same baseline as in Results. A lone arm gets its main metric, halts and a cost. A sweep gets its largest change and highest value, and otherwise each arm gets its main metric.</summary>
     public IEnumerable<KeyNumber> Cards(string set)
     {
         StudyArm[] arms = [.. Arms.Where(arm => arm.Series == set || arm.Series == $"{set}+{arm.Strategy}")];
@@ -81,14 +82,14 @@ internal sealed class ArmOverview(ScenarioResult result)
                 .Select(shown => Number(only, shown, result.Find(shown, only.Set)?.VersusBaseline));
         }
 
-        IEnumerable<(StudyArm Arm, Contrast? Change)> changes = arms.Select(arm => (arm, Change(arm)))
-            .OrderByDescending(entry => Math.Abs(entry.Item2?.Difference?.Value ?? 0));
-        return arms is [{ Factors: [_, ..] }, ..]
-            ? [
-                .. changes.Take(1).Select(entry => Number(entry.Arm, metric, entry.Change, "Largest change")),
-                .. arms.OrderByDescending(Mean).Take(1).Select(arm => Number(arm, metric, Change(arm), "Highest")),
-            ]
-            : changes.Select(entry => Number(entry.Arm, metric, entry.Change));
+        IEnumerable<StudyArm> byChange = arms.OrderByDescending(arm => Math.Abs(Change(arm)?.Difference?.Value ?? 0));
+        if (arms is not [{ Factors: [_, ..] }, ..]) return byChange.Select(arm => Number(arm, metric, Change(arm)));
+        StudyArm mostChanged = byChange.First(), highest = arms.OrderByDescending(Mean).First();
+        return
+        [
+            Number(mostChanged, metric, Change(mostChanged), "Largest change"),
+            Number(highest, metric, Change(highest), "Highest"),
+        ];
 
         Contrast? Change(StudyArm arm) => result.Find(metric, arm.Set)?.VersusBaseline;
     }
@@ -102,10 +103,9 @@ internal sealed class ArmOverview(ScenarioResult result)
     /// <param name="reason">Why this level of a sweep was chosen; null outside a sweep.</param>
     private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? reason = null)
     {
-        string? zero = shown == WindowMetrics.Diverged.Name
-            && PrintedRates.ArmOf(result, arm.Set, null)?.Find(result.Divergence!.MainRole)?.ByConstruction is not null
-                ? DivergenceRows.ByConstruction
-                : null;
+        bool isZeroByConstruction = shown == WindowMetrics.Diverged.Name && PrintedRates
+            .ArmOf(result, arm.Set, condition: null)?.Find(result.Divergence!.MainRole)?.ByConstruction is not null;
+        string? zero = isZeroByConstruction ? DivergenceRows.ByConstruction : null;
         shown = ExposureValues.ForDisplay(result, shown);
         if (change is not null) change = ExposureValues.ForDisplay(result, change);
         string metricName = result.Labelled(shown).DisplayName;
@@ -113,14 +113,16 @@ internal sealed class ArmOverview(ScenarioResult result)
         string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
             : $"vs {ArmLabels.ArmOf(result, change.Reference).Series} ({MetricFormatter.FigureOf(shown, other).Cell}): "
                 + ContrastText.Word(change);
-        return new KeyNumber(reason is null ? Marked(arm.Label, arm) : $"{reason}, at {levels}",
-            reason is null
-                ? metricName + CompressionText.ClockOf(result, shown) + PeriodText.OfSet(result, shown, arm.Set)
-                : null,
-            result.Find(shown, arm.Set)?.Estimate is { } mean ? MetricFormatter.FigureOf(shown, mean).Cell.Text : "-",
-            string.Join(" · ",
-                ((string?[])[reason is null ? null : $"{Marked(arm.Series, arm)}: {metricName}", zero, versus])
-                .OfType<string>()), startsWithName: true)
+        string value =
+            result.Find(shown, arm.Set)?.Estimate is { } mean ? MetricFormatter.FigureOf(shown, mean).Cell.Text : "-";
+
+        // A card of a sweep is titled by its reason, so its arm and metric move to the note.
+        string title = reason is null ? Marked(arm.Label, arm) : $"{reason}, at {levels}";
+        string? subtitle = reason is null
+            ? metricName + CompressionText.ClockOf(result, shown) + PeriodText.OfSet(result, shown, arm.Set)
+            : null;
+        string?[] notes = [reason is null ? null : $"{Marked(arm.Series, arm)}: {metricName}", zero, versus];
+        return new KeyNumber(title, subtitle, value, string.Join(" · ", notes.OfType<string>()), startsWithName: true)
         {
             Set = arm.Set,
             Contrast = change,

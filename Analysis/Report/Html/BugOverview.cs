@@ -3,29 +3,27 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The chart of a study whose conditions are bugs. Its base case has none, and says least.</summary>
+/// <summary>The main chart of an upgrade study whose conditions are bugs in the release. It shows all conditions, as the base case has no bug and so says least.</summary>
 internal sealed class BugOverview(ScenarioResult result)
 {
-    /// <summary>Each plan under each bug.</summary>
+    /// <summary>A heatmap of the harmed runs of each plan under each bug.</summary>
     public Heatmap Chart => new("Bugs", "Runs with a halt or an incorrect seal", "if the release has", "plan",
         BugTable.Headings(result), [.. result.Sets.Select(Name)],
         [.. from set in result.Sets from condition in result.Conditions select Cell(set, condition)]);
 
     private string Name(string set) => Series.LabelOf(result, set);
 
-    private (int Runs, int Of) Harmed(string set, string condition) => result.IsCancelled(set, condition) ? default
-        : PrintedRates.ArmOf(result, set, condition) is { } arm ? (arm.RunsHarmed, arm.Runs) : default;
-
     private HeatCell Cell(string set, string condition)
     {
-        (int harmed, int runs) = Harmed(set, condition);
-        if (runs == 0) return new(null, "-", ContrastText.NotTested, $"{Name(set)} was not tested under {condition}.");
-        Comparison.DivergenceArm arm = PrintedRates.ArmOf(result, set, condition)!;
-        string harms = string.Join(", ", ((string?[])
+        if (result.IsCancelled(set, condition) || PrintedRates.ArmOf(result, set, condition) is not { Runs: > 0 } arm)
+            return new(null, "-", ContrastText.NotTested, $"{Name(set)} was not tested under {condition}.");
+        (int harmed, int runs) = (arm.RunsHarmed, arm.Runs);
+        string?[] counts =
         [
             arm.RunsHalted.Events > 0 ? Strings.Count(arm.RunsHalted.Events, "halt") : null,
             arm.RunsWithWrongSeal.Events > 0 ? Invariant($"{arm.RunsWithWrongSeal.Events} incorrect") : null,
-        ]).OfType<string>());
+        ];
+        string harms = string.Join(", ", counts.OfType<string>());
         return new HeatCell((double)(runs - harmed) / runs, Invariant($"{harmed} of {runs}"), harms,
             Invariant($"{Name(set)}, {MetricFormatter.Heading(condition)}: {arm.RunsHalted.Events} of ")
             + $"{Strings.Count(runs, "run")} halted, and "

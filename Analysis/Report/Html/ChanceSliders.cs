@@ -17,16 +17,17 @@ internal sealed record ChanceSliders(IReadOnlyList<ConditionChance> Chances, IRe
     public static ChanceSliders? Of(ScenarioResult study)
     {
         ScenarioResult result = new ArmLabels(study, marks: true).Labelled();
-        return result.Downtime is not { } terms ? null : new(terms.Chances,
-            [.. terms.Arms.Select(
-                arm => new WeightedArm(arm.Set, arm.MeanSeconds, arm.Censoring is not CensoringKind.None,
-                SymptomLabel.Format(result.AvoidableSymptomsOf(arm.Set))))],
-            terms.Contests, [.. new DowntimeText(result).BreakEvens().Select(entry => entry.Text)]);
+        if (result.Downtime is not { } terms) return null;
+        IEnumerable<WeightedArm> arms = terms.Arms.Select(arm => new WeightedArm(arm.Set, arm.MeanSeconds,
+            IsCensored: arm.Censoring is not CensoringKind.None,
+            SymptomLabel.Format(result.AvoidableSymptomsOf(arm.Set))));
+        return new(terms.Chances, [.. arms], terms.Contests,
+            [.. new DowntimeText(result).BreakEvens().Select(entry => entry.Text)]);
     }
 }
 
 /// <summary>An arm's downtimes, which the sliders reweight.</summary>
 /// <param name="Seconds">The arm's mean downtime per condition.</param>
 /// <param name="IsCensored">Whether any mean is a lower bound.</param>
-/// <param name="Symptoms">Those that a rival lacks; empty for none.</param>
+/// <param name="Symptoms">The arm's symptoms that some rival avoids, in words; empty for none.</param>
 internal sealed record WeightedArm(string Label, IReadOnlyList<double> Seconds, bool IsCensored, string Symptoms);

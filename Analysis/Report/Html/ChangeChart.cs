@@ -8,7 +8,7 @@ internal static class ChangeChart
 {
     public const string Name = ImpactCsv.Name, Tab = "Over time", UnfinishedAxis = "unfinished (%)";
 
-    /// <summary>Null if no run is disturbed or has a switchover.</summary>
+    /// <summary>A chart for each condition; null if no run is disturbed or has a switchover.</summary>
     /// <param name="only">The latency to draw; null for those that the answer is about.</param>
     public static TimeCharts? Build(ScenarioResult result, string? only = null)
     {
@@ -29,9 +29,9 @@ internal static class ChangeChart
     public static Overview AddedTo(Overview overview, ScenarioResult result)
     {
         if (Build(result) is not { } chart) return overview;
-        bool isShownFirst = LatencySubject.IsAboutLatency(result)
-            && result.Samples.Any(sample => sample.Scope.Condition is null
-            && sample.Runs.Any(run => run.Change is not null || (run.IsDisturbed && ShortRuns.Matter(result))));
+        bool isShownFirst = LatencySubject.IsAboutLatency(result) && result.Samples
+            .Where(sample => sample.Scope.Condition is null).SelectMany(sample => sample.Runs)
+            .Any(run => run.Change is not null || (run.IsDisturbed && ShortRuns.Matter(result)));
         // A scenario that names a period although its runs are undisturbed is asking about their switchovers.
         if (!isShownFirst && PeriodTopic.OfWholeRun(result) is [])
             return overview with { More = [.. overview.More, chart] };
@@ -48,7 +48,7 @@ internal static class ChangeChart
         ScopedRuns[] tested = Array.FindAll(sets, set => !result.IsCancelled(set.Scope.Set!, condition));
         TimeChart[] panes =
             [.. Latencies(result, sets, only).SelectMany(latency => Panes(result, condition, latency, tested))];
-        if (panes is []) return new("", "", 0, 0, []);
+        if (panes is []) return new("", "", From: 0, Until: 0, Lines: []);
         TimeBand[] bands = [.. Disturbances(tested), .. Switchovers(tested)];
         double end = panes.Select(pane => pane.Until).Concat(bands.Select(band => band.Until)).Max();
         string axis = TimeChart.TimeAxisFor(isCompressed: result.TimeCompression is not null);
@@ -88,6 +88,8 @@ internal static class ChangeChart
             waits.AddRange(line.Through(points.Select(point => point.Value), seconds));
             if (points.Any(point => point.Unfinished > 0))
                 unfinished.AddRange(line.Through(points.Select(point => 100 * point.Unfinished), seconds));
+
+            // Mark each point at which more runs have dropped out of the mean.
             dropouts.AddRange(
                 from at in Enumerable.Range(0, points.Length)
                 where points[at].Value is not null

@@ -26,7 +26,7 @@ internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> 
     /// <summary>The metric whose values it shows; null for other quantities.</summary>
     internal string? Metric { get; init; }
 
-    /// <summary>The title of its chart without the other metrics; null if that stays the same.</summary>
+    /// <summary>The chart's title if this facet's metric is shown without the others; null if the title stays the same.</summary>
     internal string? TitleAlone { get; init; }
 
     internal IEnumerable<Mark> Marks => Rows.SelectMany(row => row.Marks);
@@ -54,10 +54,10 @@ internal sealed record ChartRow(string Label, string Text, IReadOnlyList<Mark> M
     /// <summary>What went wrong in the row's runs, printed in red after the verdict.</summary>
     public string Problems => Joined([.. Listed.Select(problem => problem.Text)]);
 
-    /// <summary>Each of the <see cref="Problems"/>.</summary>
+    /// <summary>The problems that <see cref="Problems"/> joins.</summary>
     internal RowProblem[] Listed { get; init; } = [];
 
-    /// <inheritdoc cref="KeyCell.IsZeroByConstruction"/>
+    /// <summary>Whether the plan rules out any other value than 0.</summary>
     internal bool IsZeroByConstruction { get; init; }
 
     /// <summary>Whether the row totals the preceding rows.</summary>
@@ -85,13 +85,12 @@ internal sealed record RowProblem(string Text, bool CountsRuns);
 /// <summary>An estimate in a chart.</summary>
 /// <param name="Series">The series index.</param>
 /// <param name="Value">The value in the axis unit.</param>
-/// <param name="Story">The text shown on click.</param>
+/// <param name="Story">The sentence that is shown when the mark is clicked.</param>
 internal sealed record Mark(int Series, double Value, string Story)
 {
-    /// <summary>A confidence limit. If only one of the two is null, that end is open.</summary>
+    /// <summary>The lower confidence limit. If only one of the two limits is null, that end is open.</summary>
     public double? Low { get; init; }
 
-    /// <inheritdoc cref="Low"/>
     public double? High { get; init; }
 
     /// <summary>Whether the value is only a bound.</summary>
@@ -147,14 +146,14 @@ internal sealed record Curves(
     public IReadOnlyList<AxisStop> Stops =>
         [.. Axis.Stops.Zip(Axis.Places, (level, place) => new AxisStop(level.Text, place, level.Value is not null))];
 
-    /// <inheritdoc cref="LevelAxis.Spacing"/>
+    /// <summary>How the horizontal axis departs from a linear one, such as <c>log scale</c>; empty if it does not.</summary>
     public string Spacing => Axis.Spacing;
 
     private LevelAxis Axis => new(Levels, columns: 2);
 }
 
 /// <summary>A level on the horizontal axis.</summary>
-/// <param name="Place">From 0 to the number of levels minus one.</param>
+/// <param name="Place">Its position, from 0 to the number of levels minus one.</param>
 internal sealed record AxisStop(string Label, double Place, bool IsNumber);
 
 /// <summary>Cumulative distributions of the finality latency.</summary>

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>A set's views, binned into columns of equal duration.</summary>
+/// <summary>The data of a chart of views over time: a set's views, binned by their start into columns of equal duration. Each column has a band of values, and details of its longest view.</summary>
 /// <param name="Bands">Per quantity, each column's 5th, 50th and 95th percentile in thousandths, flattened; null where
 /// no view began. View times have their mean in the middle.</param>
 /// <param name="Lost">Per column, the share of failed views in thousandths.</param>
@@ -82,8 +82,8 @@ internal sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> L
         Array.Sort(values, 0, filled);
         for (int i = 0; i < Quantiles.Length; i++)
         {
-            double value = i == 1 && quantity == TimeSeriesChart.ViewTime ? values.Take(filled).Average()
-                : Share(values.AsSpan(0, filled), Quantiles[i]);
+            bool showsMean = Quantiles[i] == 0.5 && quantity == TimeSeriesChart.ViewTime;
+            double value = showsMean ? values.Take(filled).Average() : Share(values.AsSpan(0, filled), Quantiles[i]);
             band[column * Quantiles.Length + i] = (int)Math.Round(value * Thousand);
         }
     }

@@ -117,21 +117,23 @@ internal sealed record MarginRow(
             definition.Meaning,
             $"Equivalence margin {metric.Criterion.Margin.Text(definition.Unit)}, {metric.Criterion.Direction}",
             metric.Others.Count == 0
-                ? [new MarginCell("", ValueOf(metric.Baseline), null)]
-                : [.. metric.Others.Select(other => new MarginCell(CompareTable.Name(other),
-                    format.Paired(
-                        IntervalEstimate.Of(other.Difference, definition)?.Between(other.Figure, metric.Baseline))
-                        .Text, PlaceOf(metric, other))
-                {
-                    Label = ContrastText.Verdict(metric, other)
-                        + (NoVerdictText.Hint(Contrast.WithBaseline(metric, other)) is { } hint
-                            ? $" ({hint})"
-                            : ""),
-                    Claim = Strings.NameOf(other.Verdict),
-                    IsOfMostRuns = other.HoldsForMostRuns,
-                    Value = ValueOf(other.Figure),
-                })])
+                ? [new MarginCell(Verdict: "", ValueOf(metric.Baseline), Place: null)]
+                : [.. metric.Others.Select(CellOf)])
         { Baseline = ValueOf(metric.Baseline) };
+
+        MarginCell CellOf(PairedVerdict other)
+        {
+            IntervalEstimate? difference =
+                IntervalEstimate.Of(other.Difference, definition)?.Between(other.Figure, metric.Baseline);
+            return new MarginCell(CompareTable.Name(other), format.Paired(difference).Text, PlaceOf(metric, other))
+            {
+                Label = ContrastText.Verdict(metric, other)
+                    + (NoVerdictText.Hint(Contrast.WithBaseline(metric, other)) is { } hint ? $" ({hint})" : ""),
+                Claim = Strings.NameOf(other.Verdict),
+                IsOfMostRuns = other.HoldsForMostRuns,
+                Value = ValueOf(other.Figure),
+            };
+        }
 
         string ValueOf(SetEstimate estimate) => estimate.Any is { } any
             ? CountText.Short(estimate, any, definition) + CountText.Censoring(estimate, definition)
@@ -142,16 +144,20 @@ internal sealed record MarginRow(
     }
 
     /// <summary>The difference and its confidence limits, in equivalence margins.</summary>
-    private static double?[]? PlaceOf(ComparedMetric metric, PairedVerdict other) =>
-        metric.Margin is > 0 and { } margin && other.Difference is { Censoring: CensoringKind.None } estimate
-            && metric.Metric.Reported(estimate) is var difference
-            ?
-            [
-                .. ((double[])[difference.Low, difference.Value, difference.High]).Select(end => double.IsInfinity(end)
-                    ? null as double?
-                    : Math.Round((double.IsNaN(end) ? difference.Value : end) / margin, 2)),
-            ]
-            : null;
+    private static double?[]? PlaceOf(ComparedMetric metric, PairedVerdict other)
+    {
+        if (metric.Margin is not { } margin || !(margin > 0)) return null;
+        if (other.Difference is not { Censoring: CensoringKind.None } estimate) return null;
+        Estimate difference = metric.Metric.Reported(estimate);
+        return [InMargins(difference.Low), InMargins(difference.Value), InMargins(difference.High)];
+
+        // An open end is null. Without an interval (NaN), both ends are at the value.
+        double? InMargins(double end)
+        {
+            if (double.IsInfinity(end)) return null;
+            return Math.Round((double.IsNaN(end) ? difference.Value : end) / margin, 2);
+        }
+    }
 }
 
 /// <summary>One set's result in one metric.</summary>
@@ -215,20 +221,21 @@ internal sealed record ConditionMetric(string Metric, string Unit, IReadOnlyList
         MetricDefinition metric = study.Metric;
         double max = study.Sets.SelectMany(set => set.ByCondition).Select(impact => Math.Abs(impact?.Cost?.Value ?? 0))
             .DefaultIfEmpty(0).Max();
-        return new ConditionMetric(metric.DisplayName, metric.Unit,
-        [
-            .. CostTable.InOrder(study, shortlist).Select(set => new ConditionRow(set.BaseCase.Set,
-                shortlist is null ? null : LimitText.Cell(CostTable.StandingOf(shortlist, set), isShort: true),
-                [
-                    ConditionPoint.Of(set.BaseCase, null, metric, max) with
-                        { Range = RangeOf(set.BaseCase.Set, study.Here) },
-                    .. set.ByCondition.Select(
-                        (impact, i) => ConditionPoint.Of(impact?.Figure, impact?.Cost, metric, max) with
-                    {
-                        Range = RangeOf(set.BaseCase.Set, study.Conditions[i]),
-                    }),
-                ])),
-        ]);
+        return new ConditionMetric(
+            metric.DisplayName, metric.Unit, [.. CostTable.InOrder(study, shortlist).Select(RowOf)]);
+
+        ConditionRow RowOf(SetCosts costs)
+        {
+            string set = costs.BaseCase.Set;
+            string? limits =
+                shortlist is null ? null : LimitText.Cell(CostTable.StandingOf(shortlist, costs), isShort: true);
+            ConditionPoint baseCase =
+                ConditionPoint.Of(costs.BaseCase, cost: null, metric, max) with { Range = RangeOf(set, study.Here) };
+            IEnumerable<ConditionPoint> underConditions = costs.ByCondition.Select((impact, i) =>
+                ConditionPoint.Of(impact?.Figure, impact?.Cost, metric, max) with
+                { Range = RangeOf(set, study.Conditions[i]) });
+            return new ConditionRow(set, limits, [baseCase, .. underConditions]);
+        }
 
         double[]? RangeOf(string set, string condition)
         {
@@ -261,10 +268,9 @@ internal sealed record ConditionPoint(string Text, double? Value, string Cost, d
     public IReadOnlyList<double>? Range { get; init; }
 
     internal static ConditionPoint Of(SetEstimate? estimate, Estimate? cost, MetricDefinition metric, double max) =>
-        new(
-            MetricFormatter.Alone(estimate?.Estimate, metric), estimate?.Estimate?.Value,
-            cost is null ? "" : MetricFormatter.Alone(cost, metric, isSigned: true),
-            cost is null || max == 0 ? 0 : Math.Abs(cost.Value) / max, CostTable.MayBeChance(cost));
+        new(MetricFormatter.Alone(estimate?.Estimate, metric), estimate?.Estimate?.Value,
+            Cost: cost is null ? "" : MetricFormatter.Alone(cost, metric, isSigned: true),
+            Share: cost is null || max == 0 ? 0 : Math.Abs(cost.Value) / max, CostTable.MayBeChance(cost));
 }
 
 /// <summary>Transaction latency at each stage from submission to seal.</summary>

@@ -72,6 +72,7 @@ internal sealed record ControllerLane(string Set, ulong First, int Stride, IRead
     /// <summary>The views that ended with a timeout certificate.</summary>
     public IReadOnlyList<ulong> Tcs { get; init; } = [];
 
+    /// <summary>The controller's gains, as text.</summary>
     public string Gains { get; init; } = "";
 
     public IReadOnlyList<ControllerSetting> Settings { get; init; } = [];
@@ -89,6 +90,7 @@ internal sealed record ControllerLane(string Set, ulong First, int Stride, IRead
     {
         ViewSeries views = run.Run.Views;
         int before = views.Rows.Count(row => row.View < from);
+        // Keep a range of views that is centred on those shown at first.
         int skipped = Math.Clamp(before - (max - ControllerRuns.ViewsAtFirst) / 2, 0,
             Math.Max(0, views.Rows.Count - max));
         ViewRow[] rows = [.. views.Rows.Skip(skipped).Take(max)];
@@ -120,5 +122,6 @@ internal sealed class TextTable
 
     public IReadOnlyList<string> All => [.. indexes.Keys];
 
+    /// <summary>A text's index, after adding it if it is new.</summary>
     public int PlaceOf(string text) => indexes.TryAdd(text, indexes.Count) ? indexes.Count - 1 : indexes[text];
 }

@@ -7,17 +7,19 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>One set's key numbers in a cruise-control comparison. Their order never depends on the results.</summary>
+/// <summary>The cards (key numbers) of one set in a comparison of cruise-control settings: its schedule, finality latency and recovery. Their order never depends on the results.</summary>
 internal sealed class CruiseCards(ScenarioResult result, string set)
 {
     public IReadOnlyList<KeyNumber> All =>
-    [
-        .. result.KeyMetrics.Intersect(CruiseMetrics.All).Select(metric =>
-            Is(metric, ScheduleDrift.Drift) ? ScheduleCard()
-            : Is(metric, Recovery.Time) ? RecoveryCard()
-            : Is(metric, Recovery.Overshoot) ? null
-            : LatencyCard(metric)).OfType<KeyNumber>(),
-    ];
+        [.. result.KeyMetrics.Intersect(CruiseMetrics.All).Select(CardOf).OfType<KeyNumber>()];
+
+    private KeyNumber? CardOf(string metric)
+    {
+        if (metric == ScheduleDrift.Drift.Name) return ScheduleCard();
+        if (metric == Recovery.Time.Name) return RecoveryCard();
+        // The overshoot is a note on the recovery's card.
+        return metric == Recovery.Overshoot.Name ? null : LatencyCard(metric);
+    }
 
     /// <summary>The schedule under the worst condition.</summary>
     private KeyNumber? ScheduleCard()
@@ -34,6 +36,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         return Card(worst, text, where, Limit(worst.Metric)) with { Tone = ToneOf(text) };
     }
 
+    /// <summary>The sort key by which the worst condition is chosen; its elements count in their order.</summary>
     private (int Halts, double Drift, bool IsBad, bool IsInDoubt) Severity(MetricEstimate schedule)
     {
         Measurement[] runs = RunsOf(schedule);
@@ -49,12 +52,13 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         _ => Tone.Bad,
     };
 
-    /// <summary>The latency in the base case, and in the note under each condition.</summary>
-    private KeyNumber? LatencyCard(string metric) =>
-        Measured(result.RankedAs(metric)) is not [var first, .. var others] ? null
-        : CardWithChange(first,
-            [Versus(first), .. others.Select(estimate => $"{estimate.Condition}: {WithCost(estimate)}"),
-                Limit(metric)]);
+    /// <summary>The latency in the base case. Its note has the latency under each condition.</summary>
+    private KeyNumber? LatencyCard(string metric)
+    {
+        if (Measured(result.RankedAs(metric)) is not [var first, .. var others]) return null;
+        IEnumerable<string> underConditions = others.Select(estimate => $"{estimate.Condition}: {WithCost(estimate)}");
+        return CardWithChange(first, [Versus(first), .. underConditions, Limit(metric)]);
+    }
 
     /// <summary>The slowest recovery, and the largest overshoot.</summary>
     private KeyNumber? RecoveryCard()
@@ -106,16 +110,14 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     private static string WithCost(MetricEstimate estimate) =>
         Text(estimate) + (estimate.VersusBaseline is { IsCost: true } cost ? $" ({ContrastText.Word(cost)})" : "");
 
-    private static string Text(MetricEstimate metricEstimate) =>
-        DigitsOf(metricEstimate).Cell(metricEstimate.Estimate).Text;
+    private static string Text(MetricEstimate estimate) =>
+        new MetricFormatter(estimate.Metric, [estimate.Estimate?.Value]).Cell(estimate.Estimate).Text;
 
-    private static MetricFormatter DigitsOf(MetricEstimate metricEstimate) =>
-        new(metricEstimate.Metric, [metricEstimate.Estimate?.Value]);
-
-    private string? Where(MetricEstimate estimate) =>
-        result.Conditions.Count == 1 ? null
-        : estimate.Condition is VariantComparison.BaseCase ? "in the base case"
-        : $"under {estimate.Condition}";
+    private string? Where(MetricEstimate estimate)
+    {
+        if (result.Conditions.Count == 1) return null;
+        return estimate.Condition is VariantComparison.BaseCase ? "in the base case" : $"under {estimate.Condition}";
+    }
 
     private string? Limit(string metric) =>
         result.Limits.Where(limit => (limit.Set, limit.Metric) == (set, metric))
@@ -132,6 +134,4 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
             && metricEstimate.Estimate is not null)];
 
     private Measurement[] RunsOf(MetricEstimate estimate) => KeyMetricText.RunsOf(result, set, estimate.Condition);
-
-    private static bool Is(string name, MetricDefinition metric) => name == metric.Name;
 }

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report.Html;
 /// <summary>The chart of paired differences from the baseline, with a facet for each metric and condition.</summary>
 internal static class DifferenceChart
 {
-    /// <summary>Null unless sets are paired.</summary>
+    /// <summary>Builds the chart; null unless all sets can be paired with one baseline.</summary>
     /// <param name="name">The tab label.</param>
     public static Intervals? Build(ScenarioResult result, string name, IEnumerable<string> metrics)
     {
@@ -22,11 +22,13 @@ internal static class DifferenceChart
         Contrast[] all = [.. result.Estimates.Where(estimate => estimate.Metric == metric)
             .Select(estimate => estimate.VersusBaseline).OfType<Contrast>()
             .Select(contrast => ExposureValues.ForDisplay(result, contrast))];
-        if (all.Select(contrast => contrast.Difference)
-            .MaxBy(estimate => estimate?.Level ?? (estimate is null ? -1 : 0)) is not { } sample)
-            yield break;
+
+        // The axis names the statistic and confidence level of a difference, preferably of one with an interval.
+        IEnumerable<IntervalEstimate> differences =
+            all.Select(contrast => contrast.Difference).OfType<IntervalEstimate>();
+        if (differences.MaxBy(estimate => estimate.Level ?? 0) is not { } sample) yield break;
         MetricFormatter format = new(result.Labelled(all[0].Metric), []);
-        MetricMarks values = new(result, null, metric);
+        MetricMarks values = new(result, comparison: null, metric);
         string axis = format.DifferenceAxis + PeriodText.Over(result, metric)
             + (sample.Statistic is Statistic.Median ? ": median" : ": mean")
             + (sample.Level is { } level ? Invariant($", {100 * level:0}% CI") : "");
@@ -44,7 +46,8 @@ internal static class DifferenceChart
             ChartRow[] RowsOf(string set, int series)
             {
                 ChartRow row = values.RowOf(series, set, condition);
-                if (series == 0)
+                bool isBaseline = series == 0;
+                if (isBaseline)
                     return row is { Badge: "", Problems: "" } ? [] : [row with { Text = "baseline", Marks = [] }];
                 bool isPaired = row.Marks is not [] && !result.IsCancelled(result.Sets[0], condition);
                 if (isPaired && bySet[set].FirstOrDefault() is { Difference: not null } change)
@@ -54,12 +57,12 @@ internal static class DifferenceChart
         }
     }
 
-    /// <param name="row">The row of the set's own value.</param>
+    /// <summary>Turns the row of a set's own value into that of its difference from the baseline.</summary>
     private static ChartRow RowOf(ScenarioResult result, ChartRow row, Contrast change, MetricFormatter format)
     {
-        FormattedValue value =
-            format.IsWindowMetric
-                ? ArmTable.FigureOf(change) : new MetricFormatter(change).Format(change.Difference!, true);
+        FormattedValue value = format.IsWindowMetric
+            ? ArmTable.FigureOf(change)
+            : new MetricFormatter(change).Format(change.Difference!, isSigned: true);
         string verdict = ContrastText.Verdict(change);
         string story =
             $"{row.Label} minus {Series.LabelOf(result, change.Reference)}{MetricFormatter.Under(change, result)}, "

@@ -28,22 +28,23 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
     /// <summary>Whether stall lengths are withheld because time compression distorts them.</summary>
     public bool WithholdsStalls { get; private init; }
 
-    public static DivergenceList Of(DivergenceResult result) => new(
-        result.Window.From.TotalSeconds / result.Window.Factor, result.Window.Until.TotalSeconds / result.Window.Factor,
-        [
-            .. from arm in result.Arms
-               let kinds = arm.Cases.Where(windowed => windowed.DivergedInWindow)
-                   .GroupBy(windowed => (windowed.Case.Role, windowed.Case.Kind)).ToArray()
-               select new ListedArm(arm.Name, arm.Scenario, arm.Set, kinds.Any(kind => kind.Count() > MaxOfKind),
-               [
-                   .. kinds.SelectMany(kind => kind.Take(MaxOfKind))
-                       .OrderBy(windowed => (windowed.Run.Seed, windowed.Case.Divergence!.At))
-                       .Select(ListedCase.Of),
-               ]),
-        ])
+    public static DivergenceList Of(DivergenceResult result)
     {
-        WithholdsStalls = result.Compression?.Withheld.Contains(TimedEstimate.Stalls) ?? false,
-    };
+        DivergenceWindow window = result.Window;
+        return new(window.From.TotalSeconds / window.Factor, window.Until.TotalSeconds / window.Factor,
+            [.. result.Arms.Select(ListArm)])
+        { WithholdsStalls = result.Compression?.Withheld.Contains(TimedEstimate.Stalls) ?? false };
+    }
+
+    private static ListedArm ListArm(DivergenceArm arm)
+    {
+        var kinds = arm.Cases.Where(windowed => windowed.DivergedInWindow)
+            .GroupBy(windowed => (windowed.Case.Role, windowed.Case.Kind)).ToArray();
+        IEnumerable<ListedCase> cases = kinds.SelectMany(kind => kind.Take(MaxOfKind))
+            .OrderBy(windowed => windowed.Run.Seed).ThenBy(windowed => windowed.Case.Divergence!.At)
+            .Select(ListedCase.Of);
+        return new(arm.Name, arm.Scenario, arm.Set, IsCut: kinds.Any(kind => kind.Count() > MaxOfKind), [.. cases]);
+    }
 }
 
 /// <summary>An arm's divergences. If <c>IsCut</c>, only those of the first seeds are listed.</summary>
@@ -66,6 +67,8 @@ internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Di
 /// <summary>
 /// A node's first block with an incorrect result. Times are in seconds, and null for what did not happen.
 /// </summary>
+/// <param name="Kind">The node event that it followed, such as a restart, which began at <paramref name="Began"/>.</param>
+/// <param name="By">The check that detected it.</param>
 internal sealed record DrawnDivergence(string Node, string Role, string Kind, double Began, double At, ulong Height,
     double? Detected, string? By, double? Repaired)
 {
@@ -124,8 +127,9 @@ internal sealed record RunEvents(IReadOnlyList<DrawnPeriod> Phases, IReadOnlyLis
     private static IEnumerable<IReadOnlyList<DrawnPeriod>> RolloutsOf(DivergenceLog log, SimTime end)
     {
         List<DrawnPeriod[]> drawn = [];
-        foreach (DrawnPeriod[] waves in log.Waves.Where(wave => wave.From < end).GroupBy(wave => wave.Rollout)
-            .Select(rollout => rollout.Select(wave => WaveOf(wave, end)).ToArray()).OrderBy(waves => -waves.Length))
+        IEnumerable<DrawnPeriod[]> rollouts = log.Waves.Where(wave => wave.From < end).GroupBy(wave => wave.Rollout)
+            .Select(rollout => rollout.Select(wave => WaveOf(wave, end)).ToArray());
+        foreach (DrawnPeriod[] waves in rollouts.OrderByDescending(waves => waves.Length))
         {
             if (!drawn.Any(other => Covers(other, waves))) drawn.Add(waves);
         }

@@ -8,8 +8,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Builds the HTML report's charts of divergence rates. An arm is one parameter set under one
-/// condition.</summary>
+/// <summary>Builds the HTML report's charts of divergence rates. An arm is one parameter set under one condition.</summary>
+/// <remarks>With few arms, each has a facet with a row per cause, such as a restart. Otherwise each arm is one row. A row gives the diverged nodes, or a rate per case (node event) if the scenario names one.</remarks>
 internal sealed class DivergenceOverview(ScenarioResult scenario)
 {
     /// <summary>With more arms than this, the rates are not split by cause.</summary>
@@ -31,7 +31,7 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
     /// <summary>The chart of divergence rates by arm and cause.</summary>
     public Intervals Chart => field ??= result.Arms.Count > MaxColumns ? BySet() : ByCause();
 
-    /// <summary>The chart of the figure that the Answer gives. A single arm's is split by cause.</summary>
+    /// <summary>The chart of the value that the Answer gives. For a single arm's diverged nodes, it is split by cause.</summary>
     public Intervals Headline => field ??= result.Arms.Count > MaxColumns || (result.Arms is [_] && NamedRates is [])
         ? Chart
         : BySet();
@@ -54,7 +54,7 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
     /// </summary>
     public Intervals? Impact => field ??= BuildImpact();
 
-    /// <summary>Whether a chart is that of divergence by set, and the chart of values has all its metrics.</summary>
+    /// <summary>Whether a chart is the one of divergence by set, and the chart of values has all its metrics, so that it need not be shown.</summary>
     public bool Repeats(Chart chart, Intervals values)
     {
         if (!ReferenceEquals(chart, Headline) || Headline.Name is Causes) return false;
@@ -84,20 +84,27 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
         };
     }
 
-    private Intervals ByCause() => OfRates(Causes, $"Nodes that diverged{CiSuffix}, by cause",
-        result.Arms.Select((arm, i) => OfNodes(result.Arms.Count > 1 ? ArmLabels.Qualified(arm) : "",
-            Rows(arm, i).Select(row => IsTested(arm) ? row : Untested(row.Label)),
-            (ShowsNodeCounts ? $"diverged nodes per {result.CountedPer}" : "diverged nodes (%)")
-                + PeriodText.Over(result, result.Arms))));
+    private Intervals ByCause()
+    {
+        string axis = (ShowsNodeCounts ? $"diverged nodes per {result.CountedPer}" : "diverged nodes (%)")
+            + PeriodText.Over(result, result.Arms);
+        return OfRates(Causes, $"Nodes that diverged{CiSuffix}, by cause", result.Arms.Select(FacetOf));
 
-    /// <summary>Each condition has a facet, so that no row is read against one under other assumptions.</summary>
+        Facet FacetOf(DivergenceArm arm, int index)
+        {
+            string title = result.Arms.Count > 1 ? ArmLabels.Qualified(arm) : "";
+            return OfNodes(title, Rows(arm, index).Select(row => IsTested(arm) ? row : Untested(row.Label)), axis);
+        }
+    }
+
+    /// <summary>The chart with a row per set. Each condition has its own facet, so that no row is read against one under other assumptions.</summary>
     private Intervals BySet()
     {
         var conditions = result.Arms.Index().GroupBy(entry => ConditionOf(entry.Item)).ToArray();
         IEnumerable<Facet> facets = NamedRates is []
             ? conditions.Select(arms => OfNodes(TitleOf(arms.Key), RowsOf(arms, Nodes), NodesAxis))
             : NamedRates.SelectMany(_ => conditions, (rate, arms) => new Facet(TitleOf(arms.Key),
-                new MetricMarks(scenario, null, rate.Metric.Name).Axis,
+                new MetricMarks(scenario, comparison: null, rate.Metric.Name).Axis,
                 [.. RowsOf(arms, (arm, i) => Cases(arm, i, rate))])
             { Spans = [HasRates ? 1 : 100] });
         return OfRates(conditions.Length > 1 ? "By condition" : "By set", $"Divergence by set{CiSuffix}", facets);
@@ -108,7 +115,7 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
     private string NodesAxis => ShowsNodeCounts ? new ExposureTable(scenario).DivergedHeading
         : $"diverged {NodesOf(result.MainRole)} (%){PeriodText.Over(result, result.Arms)}";
 
-    /// <summary>Without an interval, the axis spans all nodes, so that one of a hundred fills no bar.</summary>
+    /// <summary>A facet of diverged nodes. Without intervals its axis spans all nodes, so that one node of a hundred does not fill a bar.</summary>
     private Facet OfNodes(string title, IEnumerable<ChartRow> rows, string axis)
     {
         double all = ShowsNodeCounts ? result.Arms.Max(arm => arm.Exposure?.Nodes ?? 0) : 100;
@@ -143,7 +150,7 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
         new(name, title, [.. result.Arms.Select(arm => Series.OfSet(scenario, arm.Set, arm.Name))], [.. facets])
         { IsRates = true };
 
-    /// <summary>An arm's diverged nodes. A zero comes with any divergence in another role.</summary>
+    /// <summary>The row of an arm's diverged nodes in the main role. If those are 0, it notes any divergence in other roles.</summary>
     private ChartRow Nodes(DivergenceArm arm, int index)
     {
         RoleDivergence? mainRole = arm.Find(result.MainRole);
@@ -231,7 +238,8 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
         };
     }
 
-    /// <param name="role">That of the counted nodes; null for a rate per case.</param>
+    /// <summary>The row of a frequency of divergence, with its mark, the mark's sentence and its link to the cases.</summary>
+    /// <param name="role">The role of the counted nodes; null for a rate per case.</param>
     private ChartRow Row(int index, string label, Frequency? frequency, string what, Role? role = null,
         CaseRow? cases = null, StructuralZero? zero = null)
     {
@@ -241,19 +249,19 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
         bool isCount = ShowsNodeCounts && role is not null;
         FormattedValue value = isCount ? PerUpgrade(arm, frequency) : FormattedValue.Of(frequency)!;
         double scale = isCount ? 1 : 100;
-        Mark mark = new(index, scale * value.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged"
-            + (zero is { } why ? $". This holds {DivergenceRows.ByConstruction}: {DivergenceRows.Explained(why)}"
-                : Interval(frequency) is { } interval ? $" ({interval})" : "")
-            + (isCensored ? "; a lower bound, because a halt or the end of the window censored some cases." : "."))
+        string remark = Interval(frequency) is { } interval ? $" ({interval})" : "";
+        if (zero is { } why) remark = $". This holds {DivergenceRows.ByConstruction}: {DivergenceRows.Explained(why)}";
+        string ending =
+            isCensored ? "; a lower bound, because a halt or the end of the window censored some cases." : ".";
+        string? roleName = role is { } countedRole ? Strings.NameOf(countedRole) : null;
+        Mark mark = new(index, scale * value.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged{remark}{ending}")
         {
             Low = HasRates && zero is null ? scale * value.Low : null,
             High = HasRates && zero is null ? scale * value.High : null,
             IsCensored = isCensored,
             Set = arm.Set,
             Scenario = arm.Scenario,
-            Opens = frequency.Events == 0
-                ? null : new CaseFilter(index, role is { } countedRole ? Strings.NameOf(countedRole) : null,
-                cases?.KindLabel, cases?.GroupLabel),
+            Opens = frequency.Events == 0 ? null : new CaseFilter(index, roleName, cases?.KindLabel, cases?.GroupLabel),
         };
         if (zero is not null)
             return new ChartRow(label, DivergenceRows.Zero, [mark]) { IsZeroByConstruction = true };

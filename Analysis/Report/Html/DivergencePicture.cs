@@ -7,8 +7,7 @@ namespace FlowSim.Analysis.Report.Html;
 /// <summary>The main picture of a divergence study: a square per set and seed, coloured by outcome, above charts of the
 /// heights that one diverged node executed.</summary>
 /// <param name="Groups">The sets under each condition.</param>
-/// <param name="Panes">The node in a set in which it did not diverge, if there is one, and then in the other. Empty if
-/// no execution node diverged, or the records lack the heights.</param>
+/// <param name="Panes">That node's chart in a set in which it did not diverge, if there is one, and then in the set in which it did. Empty if no execution node diverged, or the records lack the heights.</param>
 internal sealed record DivergencePicture(
     string Title, IReadOnlyList<SeedGroup> Groups, IReadOnlyList<TimeChart> Panes) : Chart
 {
@@ -24,7 +23,7 @@ internal sealed record DivergencePicture(
         new("Divergence by mechanism and ordering",
             [new SeedGroup("", [.. orderings.Mechanisms.Select(mechanism => SeedRow.Count(scenario, mechanism))])], []);
 
-    /// <summary>Null without a counted run.</summary>
+    /// <summary>The picture of an upgrade's runs; null if no run is counted.</summary>
     public static DivergencePicture? Draw(ScenarioResult result, RecordedRuns runs)
     {
         DivergenceArm[] arms = [.. result.Divergence!.Arms.Where(arm => arm.Runs > 0)];
@@ -52,6 +51,7 @@ internal sealed record SeedGroup(string Title, IReadOnlyList<SeedRow> Rows);
 internal sealed record SeedRow(string Label, string Scenario, string Set, string Text,
     IReadOnlyList<SeedSquare?> Squares, IReadOnlyList<OutcomeCount> Parts)
 {
+    /// <summary>The row of an arm, with a square for each of some seeds.</summary>
     public static SeedRow Count(string label, DivergenceArm arm, ulong[] seeds)
     {
         // A set that cannot diverge has no unknown runs, even if they were cut short.
@@ -66,7 +66,7 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
         { HasDivergedOutside = HasDivergedOutside(run) };
     }
 
-    /// <summary>A mechanism's worst run in each ordering.</summary>
+    /// <summary>The row of a mechanism, with a square for its worst run in each ordering.</summary>
     public static SeedRow Count(string scenario, MechanismResult mechanism)
     {
         SeedSquare?[] squares = [.. Ordering.All.Select(ordering =>
@@ -85,7 +85,8 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
     private static SeedSquare SquareOf(OrderingResult result)
     {
         bool isStuck = result.Outcome is OrderingOutcome.Stuck;
-        RunOutcome outcome = new(result.Outcome is OrderingOutcome.Diverges, isStuck, false, false);
+        RunOutcome outcome = new(HasDiverged: result.Outcome is OrderingOutcome.Diverges, IsHalted: isStuck,
+            HasIncorrectSeal: false, IsUnknown: false);
         return new SeedSquare(LimitationsTables.Label(result.Ordering), result.Run.Set, result.Run.Seed,
             isStuck ? outcome with { Text = "stuck" } : outcome);
     }
@@ -97,8 +98,8 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
     {
         List<string> counts =
             [Invariant($"{(isLowerBound ? "≥" : "")}{arm.RunsWithDivergence.Events} of {arm.Runs} diverged")];
-        if (arm.Counted.Count(HasDivergedOutside) is > 0 and var outside)
-            counts.Add(Invariant($"{outside} more outside the window"));
+        int outside = arm.Counted.Count(HasDivergedOutside);
+        if (outside > 0) counts.Add(Invariant($"{outside} more outside the window"));
         if (arm.RunsHalted.Events > 0) counts.Add(Invariant($"{arm.RunsHalted.Events} halted"));
         if (arm.RunsWithWrongSeal.Events > 0)
             counts.Add(Invariant($"{arm.RunsWithWrongSeal.Events} sealed incorrectly"));
@@ -116,9 +117,10 @@ internal sealed record OutcomeCount(RunOutcome Outcome, int Runs);
 /// <param name="IsUnknown">Whether no node diverged, but a halt or the window's end came first.</param>
 internal sealed record RunOutcome(bool HasDiverged, bool IsHalted, bool HasIncorrectSeal, bool IsUnknown)
 {
-    /// <summary>Whether nodes diverged only where the rates do not count them.</summary>
+    /// <summary>Whether nodes diverged only outside the observation window.</summary>
     public bool HasDivergedOutside { get; init; }
 
+    /// <summary>The outcome in words, such as <c>diverged, halted</c>, unless another text is set.</summary>
     public string Text
     {
         get

@@ -10,10 +10,10 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
 {
     public SetOverview Sets { get; } = new(result, comparison);
 
-    /// <summary>Null without an upgrade.</summary>
+    /// <summary>The charts of divergence rates; null without an upgrade.</summary>
     public DivergenceOverview? Rates { get; } = result.Divergence is null ? null : new DivergenceOverview(result);
 
-    /// <summary>The values of Results; null if there are none, or the chart of divergence has them.</summary>
+    /// <summary>The chart of the values in Results; null if there are none, or the chart of divergence shows them.</summary>
     public Intervals? Values => field ??= ValuesOfResults();
 
     public TradeOff[] TradeOffs => field ??=
@@ -31,10 +31,10 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
 
     public IEnumerable<Chart?> All => [.. Sweep, Values, .. DecidingTradeOffs, Rates?.Headline, Latency];
 
-    /// <summary>The chart that the report shows for another: the values replace a chart that only repeats them.
-    /// </summary>
+    /// <summary>The chart itself, or <see cref="Values"/> if that shows all of its metrics anyway.</summary>
     public Chart PageOf(Chart chart) => Values is { } values && Rates?.Repeats(chart, values) is true ? values : chart;
 
+    /// <summary>Whether the result estimates plain parameter sets, and is no map or test of assumptions.</summary>
     private bool HasSets => result is { Estimates.Count: > 0, Map: null, Sensitivity: null, Robustness: null };
 
     /// <summary>The metrics of an upgrade study's Answer.</summary>
@@ -54,6 +54,7 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
         return areDefaults ? null : new ValueCharts(result, comparison).Values(StudyMetrics);
     }
 
+    /// <summary>The metrics that get a chart in a sweep, the main one first.</summary>
     private IEnumerable<string> SweptMetrics()
     {
         IEnumerable<string> limited = comparison?.Shortlist?.Limits.Where(setLimit => !setLimit.Limit.IsOnSymptoms())

@@ -4,10 +4,10 @@ using static FlowSim.Analysis.Report.HaltRiskText;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The charts of the halt risk by share of changed chunks.</summary>
+/// <summary>Charts the estimated halt risk and downtime against the share of chunks that a release changes.</summary>
 internal static class HaltRiskOverview
 {
-    /// <summary>Puts the risk curves beside the overview's first chart, and the downtime in a tab.</summary>
+    /// <summary>Adds the risk curves beside an overview's first chart, and the downtime in a tab. If the Answer is about one arm's risk, the curves replace the overview's charts, which move to tabs.</summary>
     public static Overview WithHaltRisk(this Overview overview, ScenarioResult result)
     {
         Curves[] curves = Charts(result);
@@ -24,7 +24,7 @@ internal static class HaltRiskOverview
         return new Overview([], curves) { More = [.. overview.Charts, .. overview.More] };
     }
 
-    /// <summary>The risk and any downtime; none without estimates from critical chunks.</summary>
+    /// <summary>The chart of the risk, and that of any downtime; none without estimates from critical chunks.</summary>
     public static Curves[] Charts(ScenarioResult result)
     {
         ScenarioResult labelled = new ArmLabels(result, marks: true).Labelled();
@@ -35,24 +35,26 @@ internal static class HaltRiskOverview
     private static Curves Chart(ScenarioResult result, HaltRiskSweep.Point[] points)
     {
         bool isRisk = points[0].Metric == WindowMetrics.HaltRisk;
-        (string quantity, MetricFormatter format) =
-            (isRisk ? "halt risk" : "downtime", new MetricFormatter(points[0].Metric.Name, []));
+        string quantity = isRisk ? "halt risk" : "downtime";
+        MetricFormatter format = new(points[0].Metric.Name, []);
         Notation notation = isRisk ? Notation.Risk : Notation.Downtime;
         string[] sets = [.. points.Select(point => point.Arm.Set).Distinct()];
         return new Curves($"{MetricFormatter.Capitalized(quantity)} by share", $"Estimated {quantity} (95% CI)",
             HaltRiskSweep.Factor, [.. sets.Select(set => Series.OfSet(result, set, set))],
-            [
-                .. points.GroupBy(point => point.Arm.Condition).Select(group =>
-                    new Facet(result.Conditions.Count > 1 ? MetricFormatter.Heading(group.Key) : "", format.Axis,
-                        [.. group.GroupBy(point => point.Share)
-                            .Select(level =>
-                                new ChartRow(Notation.Risk.Text(level.Key).Text, "", [.. level.Select(MarkOf)]))])),
-            ])
+            [.. points.GroupBy(point => point.Arm.Condition).Select(FacetOf)])
         {
             Levels = [.. points.Select(at =>
                 new FactorLevel(HaltRiskSweep.Factor, Notation.Risk.Text(at.Share).Text, at.Share)
                 { IsPercent = true })],
         };
+
+        Facet FacetOf(IGrouping<string, HaltRiskSweep.Point> condition)
+        {
+            IEnumerable<ChartRow> rows = condition.GroupBy(point => point.Share)
+                .Select(level => new ChartRow(Notation.Risk.Text(level.Key).Text, "", [.. level.Select(MarkOf)]));
+            string title = result.Conditions.Count > 1 ? MetricFormatter.Heading(condition.Key) : "";
+            return new Facet(title, format.Axis, [.. rows]);
+        }
 
         Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, format.Scale,
             $"{at.Arm.Set}, if {Notation.Risk.Text(at.Share)} of chunks change: estimated {quantity} "

@@ -47,15 +47,19 @@ internal sealed record HistoryMark(
         MetricDefinition metric, int set, CensoredValue centre, IReadOnlyList<CensoredValue> runs, string findings)
     {
         CensoredValue[] ends = runs.Count == 0 ? [] : [runs.MinBy(run => run.Value), runs.MaxBy(run => run.Value)];
-        string story = $"{MetricHistory.CentreOf(metric)} {Text(centre)} with " + (ends is [var least, var most]
-            ? runs.Count == 1 ? "1 new seed"
-                : FormattableString.Invariant($"{runs.Count} new seeds, range {Text(least)} to {Text(most)}")
-            : "the file's seeds");
+        string seeds = runs.Count switch
+        {
+            0 => "the file's seeds",
+            1 => "1 new seed",
+            _ => FormattableString.Invariant($"{runs.Count} new seeds, range {Text(ends[0])} to {Text(ends[1])}"),
+        };
+        string story = $"{MetricHistory.CentreOf(metric)} {Text(centre)} with {seeds}";
         double scale = new MetricFormatter(metric.Name, []).Scale;
+        bool hasFinding = findings.Length > 0;
         return new HistoryMark(set, centre.Value * scale,
-            ends.Length == 0 ? null : [.. ends.Select(end => end.Value * scale)],
-            centre.Censoring is not CensoringKind.None,
-            findings.Length > 0, findings.Length > 0 ? $"{story}; {findings}" : story);
+            Range: ends.Length == 0 ? null : [.. ends.Select(end => end.Value * scale)],
+            IsCensored: centre.Censoring is not CensoringKind.None, hasFinding,
+            Story: hasFinding ? $"{story}; {findings}" : story);
 
         string Text(CensoredValue value) =>
             CensoredValue.Sign(value.Censoring)

@@ -4,10 +4,10 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Charts each set's sealing lag over time, under load steps.</summary>
+/// <summary>Charts each set's sealing lag (how many finalized blocks are unsealed) over time, in scenarios whose load changes in steps.</summary>
 internal static class LagChart
 {
-    /// <summary>Null without load steps.</summary>
+    /// <summary>A chart for each condition; null without load steps.</summary>
     public static TimeCharts? Build(ScenarioResult result)
     {
         TimeChart[] charts =
@@ -33,7 +33,7 @@ internal static class LagChart
 
     private static bool HasLags(Measurement run) => run.Health?.Load?.Lags.Count > 0;
 
-    /// <remarks>A mean over runs would smooth away the oscillation that a throttle causes.</remarks>
+    /// <summary>The run with the median peak lag. A mean over runs would smooth away the oscillation that a throttle causes.</summary>
     private static Measurement MedianRun(ScopedRuns sample)
     {
         Measurement[] byPeak = [.. sample.Runs.Where(HasLags).OrderBy(run => run.Health!.Load!.Lags.Max())];

@@ -15,18 +15,24 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
     {
         PeriodMetric metric = PeriodMetrics.Find(PeriodMetrics.In(latency, Period.After).Name)!;
         bool isTail = metric.Level > 0.5;
-        string name = metric.Latency.DisplayName.Split(' ', 2)[1];
-        return new($"{(isTail ? "peak" : "mean")} {name} (s)", run =>
-            WaitCurve.Of(run.Periods!.Curves, metric.Kind) is { } curve
-                ? (curve.Seconds, [.. curve.Points.Select((point, i) =>
-                    Point(isTail ? point.Longest : point.Mean, curve.Unfinished?.ElementAtOrDefault(i)))])
-                : null);
+        string nameWithoutQuantile = metric.Latency.DisplayName.Split(' ', 2)[1];
+        return new($"{(isTail ? "peak" : "mean")} {nameWithoutQuantile} (s)", ReadRun);
 
-        static TimelinePoint Point(double seconds, double? unfinished) =>
-            double.IsNaN(seconds) ? new(null, unfinished > 0 ? unfinished : null) : new(seconds, unfinished);
+        (int Seconds, TimelinePoint[] Points)? ReadRun(Measurement run)
+        {
+            if (WaitCurve.Of(run.Periods!.Curves, metric.Kind) is not { } curve) return null;
+            return (curve.Seconds, [.. curve.Points.Select((point, i) =>
+                Point(isTail ? point.Longest : point.Mean, curve.Unfinished?.ElementAtOrDefault(i)))]);
+        }
+
+        static TimelinePoint Point(double seconds, double? unfinished)
+        {
+            if (!double.IsNaN(seconds)) return new(seconds, unfinished);
+            return new(Value: null, unfinished > 0 ? unfinished : null);
+        }
     }
 
-    /// <summary>The means around a change, for runs whose waits are not stored, as in shard files.</summary>
+    /// <summary>The timeline of a measure's mean around an upgrade or live change. It serves runs whose waits are not stored, as in shard files.</summary>
     public static LatencyTimeline Of(ChangeMeasure measure) => new(AxisOf(measure), run =>
         run.Change?.Curves.FirstOrDefault(measureCurve => measureCurve.Measure == measure) is { } curve
             ? (run.Change.Seconds, [.. curve.Thousandths.Select(point => new TimelinePoint(point / 1e3, null))])
@@ -81,7 +87,7 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
 }
 
 /// <summary>The waits that began in one interval.</summary>
-/// <param name="Value">That of the finished ones; null without any.</param>
-/// <param name="Unfinished">The share of the others; null without waits, or if it was not stored.</param>
+/// <param name="Value">The mean or maximum of the waits that finished; null if none did.</param>
+/// <param name="Unfinished">The share of the waits that did not finish; null without waits, or if it was not stored.</param>
 /// <param name="DroppedRuns">The runs that have halted or ended, or finish no wait from here on.</param>
 internal readonly record struct TimelinePoint(double? Value, double? Unfinished, int DroppedRuns = 0);

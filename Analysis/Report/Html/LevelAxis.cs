@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The horizontal axis of a sweep's panels: the levels of its first factor.</summary>
+/// <summary>The horizontal axis of a sweep's panels. Its stops are the levels of the first factor, on a linear or logarithmic scale, whichever keeps their labels apart.</summary>
 internal sealed class LevelAxis
 {
     /// <summary>Roughly how many tick label characters fit across a row of panels.</summary>
@@ -14,6 +14,7 @@ internal sealed class LevelAxis
     private static readonly (string Name, double Size)[] TimeUnits =
         [("d", 86_400), ("h", 3_600), ("min", 60), ("s", 1), ("ms", 0.001)];
 
+    /// <param name="columns">The number of panels side by side, which share the width.</param>
     public LevelAxis(IEnumerable<FactorLevel> levels, int columns)
     {
         Stops = [.. levels.DistinctBy(level => level.Text).OrderBy(level => level.Value ?? double.PositiveInfinity)];
@@ -54,11 +55,13 @@ internal sealed class LevelAxis
         return values[^1] / unit.Size < 10_000 ? unit : null;
     }
 
-    /// <summary>Levels are evenly spaced only if they are names, or reach from 0 over orders of magnitude.</summary>
+    /// <summary>Chooses the scale, and positions the levels on it. They are evenly spaced only if they are names, or reach from 0 over orders of magnitude.</summary>
     private (double[] Places, string Scale) PlaceLevels(double[] values, int columns)
     {
         double[] even = [.. Enumerable.Range(0, Stops.Length).Select(level => (double)level)];
         if (values.Length < 3 || values[0] == values[^1]) return (even, "");
+
+        // The distance between two stops that the longest label needs.
         double minGap =
             Math.Min(0.999, columns * Stops.Length * (Ticks.Max(tick => tick.Length) + 0.5) / LettersAcross);
         double[] linear = Positions(values);

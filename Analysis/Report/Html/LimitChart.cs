@@ -50,35 +50,37 @@ internal static class LimitChart
         }
     }
 
-    /// <summary>A set's worst value of a metric across conditions; null if the metric has no limit.</summary>
+    /// <summary>The card of a set's worst value of a metric across conditions; null if the metric has no limit.</summary>
     public static KeyNumber? Number(ScenarioResult result, StudyComparison? comparison, string metric, string set)
     {
         if (comparison?.Shortlist?.Limits.FirstOrDefault(setLimit => setLimit.AppliesTo(set)
             && setLimit.Limit.Metric.Name == metric) is not { } limit) return null;
-        Breach? breach = comparison.Shortlist.Sets.Where(standing => standing.Set == set)
-            .SelectMany(standing => standing.Breaches).Where(candidate => candidate.Limit == limit)
-            .MaxBy(candidate => candidate.IsSignificant);
-        LimitedValue? worst = ValuesOf(result, comparison, limit, set).MaxBy(value => (
-            value.Condition == breach?.Condition,
-            limit.Limit.Excess(value.Estimate.Value)));
+        IEnumerable<SetStanding> standings = comparison.Shortlist.Sets.Where(standing => standing.Set == set);
+        Breach? breach = standings.SelectMany(standing => standing.Breaches)
+            .Where(candidate => candidate.Limit == limit).MaxBy(candidate => candidate.IsSignificant);
+
+        // The value of the breach's condition, or else the one that is closest to the limit or furthest beyond it.
+        LimitedValue? worst = ValuesOf(result, comparison, limit, set)
+            .MaxBy(value => (value.Condition == breach?.Condition, limit.Limit.Excess(value.Estimate.Value)));
         if (worst is null) return null;
-        RareBreach? rare = comparison.Shortlist.Sets.Where(standing => standing.Set == set)
-            .SelectMany(standing => standing.Rare).FirstOrDefault(rareBreach => rareBreach.Limit == limit);
-        MetricFormatter format = new(limit.Quantity, [worst.Estimate.Value]);
-        return new KeyNumber(
-            Named(limit, format.Label), result.Sets.Count > 1 ? set : null,
-            format.Cell(worst.Estimate).Text, $"limit {(limit with { In = [], Set = null }).Text}"
-                + (result.Conditions.Count > 1 ? $"; worst: {MetricFormatter.Heading(worst.Condition)}" : ""))
+        RareBreach? rare =
+            standings.SelectMany(standing => standing.Rare).FirstOrDefault(rareBreach => rareBreach.Limit == limit);
+        (string verdict, Tone tone) = (breach, rare) switch
         {
-            Change = breach is { IsSignificant: true } ? "breaks limit"
-                : breach is not null ? "may break limit"
-                : rare is null ? "within limit"
-                : FormattableString.Invariant($"{rare.Runs}/{rare.Total} past limit"),
-            Tone = (breach, rare) is (null, null) ? Tone.Good : breach is { IsSignificant: true }
-                ? Tone.Bad : Tone.Plain,
+            ({ IsSignificant: true }, _) => ("breaks limit", Tone.Bad),
+            (not null, _) => ("may break limit", Tone.Plain),
+            (null, not null) => (FormattableString.Invariant($"{rare.Runs}/{rare.Total} past limit"), Tone.Plain),
+            _ => ("within limit", Tone.Good),
         };
+        MetricFormatter format = new(limit.Quantity, [worst.Estimate.Value]);
+        string note = $"limit {(limit with { In = [], Set = null }).Text}"
+            + (result.Conditions.Count > 1 ? $"; worst: {MetricFormatter.Heading(worst.Condition)}" : "");
+        return new KeyNumber(
+            Named(limit, format.Label), result.Sets.Count > 1 ? set : null, format.Cell(worst.Estimate).Text, note)
+        { Change = verdict, Tone = tone };
     }
 
+    /// <summary>A set's value that a limit tests, under each condition in which the limit applies.</summary>
     private static LimitedValue[] ValuesOf(ScenarioResult result, StudyComparison comparison,
         SetLimit limit, string set) =>
     [

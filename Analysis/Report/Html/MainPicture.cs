@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report.Html;
 /// </summary>
 internal static class MainPicture
 {
-    /// <summary>The name of its figure.</summary>
+    /// <summary>The name of the picture's file among the figures.</summary>
     public const string Name = "answer";
 
     /// <summary>The picture of the primary metric or outcome. If the runs lack its data, the next best is taken; null
@@ -27,8 +27,7 @@ internal static class MainPicture
         return (leading is Intervals ? StagesOfOneSet(result) : null) ?? KeepFirstMetric(leading);
     }
 
-    /// <summary>Whether a chart of some metrics may lead: one of them decides, or the file names none that does.
-    /// </summary>
+    /// <summary>Whether a chart may be the main one: it draws a primary metric, or the scenario file names none.</summary>
     public static bool MayShow(ScenarioResult result, Func<string, bool> isDrawn) =>
         !result.NamesMetric || result.HasDefaultMetric || result.PrimaryMetrics.Any(isDrawn);
 
@@ -38,25 +37,26 @@ internal static class MainPicture
     {
         ScenarioResult labelled = new ArmLabels(result).Labelled();
         Outcomes outcomes = new(labelled, FindingCatalogue.DetectAll(labelled, isShort: true));
-        if (outcomes.Reported is [{ Rule.Rank: <= OutcomeRank.Divergence }, ..] && result.Divergence is not null)
+        OutcomeRank? worstRank = outcomes.Reported.FirstOrDefault()?.Rule.Rank;
+        bool isDivergenceOrWorse = worstRank <= OutcomeRank.Divergence;
+        if (isDivergenceOrWorse && result.Divergence is not null)
             return DivergencePicture.Draw(result, runs);
 
         // A halt has no wait to draw, and the other charts mark it.
-        if (outcomes.Reported is [{ Rule.Rank: OutcomeRank.Halt }, ..]) return null;
+        if (worstRank is OutcomeRank.Halt) return null;
         bool isHarmless = !new HarmFacts(outcomes).List().Any();
         if (isHarmless && result is { Sets.Count: > 1, Divergence: null }) return null;
         if (!result.IsDisturbed || new ClientWaits(result).Tail is not { } tail) return null;
         return ChangeChart.Build(result, tail.Name);
     }
 
-    /// <summary>One set has nothing to compare its latency with, so its stages say more than its value.</summary>
+    /// <summary>A lone set's time to seal by stage, which says more than a latency with nothing to compare it with; null for several sets.</summary>
     private static Budget? StagesOfOneSet(ScenarioResult result) =>
         result.Sets is [_] && StageBudget.IsRequested(result) && StageChart.All(result) is [_, ..] stages
             ? new Budget(stages)
             : null;
 
-    /// <summary>A chart of several metrics keeps only the first, which decides. One that is zero in all runs, as
-    /// symptoms should be, shows nothing and yields to the next.</summary>
+    /// <summary>Reduces a chart of several metrics to the first, which is the primary one. A metric that is zero in all runs, as symptoms should be, shows nothing and is skipped.</summary>
     private static Chart? KeepFirstMetric(Chart? chart)
     {
         if (chart is not Intervals { Facets: [{ Metric: not null } first, ..] } values) return chart;
@@ -72,7 +72,7 @@ internal static class MainPicture
 
 /// <summary>Reads runs with their timelines, which a result does not keep.</summary>
 /// <param name="Worst">Gives the run on which the replay opens; null without runs.</param>
-/// <param name="Play">Gives null for a run that is not at hand.</param>
+/// <param name="Play">Reads a run; null if it is not available.</param>
 internal sealed record RecordedRuns(Func<PlayedRun?> Worst, Func<RunKey, PlayedRun?> Play)
 {
     public static RecordedRuns None { get; } = new(() => null, _ => null);

@@ -17,6 +17,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
 
     private readonly string metric = ExposureValues.ForDisplay(result, requestedMetric);
 
+    /// <summary>For the first ranking metric, its smallest significant difference from the baseline, which the values' digits must show.</summary>
     private readonly double? step = requestedMetric != result.RankingMetrics.FirstOrDefault() ? null
         : ResultTables.SmallestGap(result.Estimates.Where(estimate => estimate.Metric == requestedMetric));
 
@@ -43,6 +44,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
 
     private MetricFormatter Formatter => field ??= new(result.Labelled(metric), []);
 
+    /// <summary>Whether absolute values are shown, as for a metric whose ideal is 0 when sets are compared.</summary>
     private bool IsAbsolute => Formatter.Absolute.Length > 0 && ResultTables.IsCompared(result, metric);
 
     private string StatisticName => Estimates.FirstOrDefault()?.Statistic switch
@@ -62,6 +64,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
 
     private double Scale => StallUnit switch { "min" => 1 / 60d, "h" => 1 / 3_600d, _ => Formatter.Scale };
 
+    /// <summary>If the metric counts diverged nodes, the number of all nodes; null otherwise, or if the arms differ in it.</summary>
     private int? NodeCount =>
         metric == ExposureMetrics.Diverged.Name ? ExposureValues.CommonNodes(result.Divergence) : null;
 
@@ -85,7 +88,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
             (double min, double max) =
                 (Estimates.Min(estimate => estimate.Value), Estimates.Max(estimate => estimate.Value));
             double margin = comparison?.Metrics.FirstOrDefault(compared => compared.Metric.Name == metric)?.Margin ?? 0;
-            double middle = (min + max) / 2, from = min < 0 ? middle - margin : Math.Max(0, middle - margin);
+            double middle = (min + max) / 2;
+            double from = min < 0 ? middle - margin : Math.Max(0, middle - margin);
             return [Scale * from, Scale * (middle + margin)];
         }
     }
@@ -142,8 +146,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
         if (Formatter.IsWindowMetric) return [];
         double[] values = [.. KeyMetricText.RunsOf(result, set, condition)
             .Where(run => EndlessQuantiles.InRun(run, metric) is null).Select(run => run[metric]).OfType<double>()];
-        return values.Length is < 2 or > MaxDots ? []
-            : [.. values.Select(value => Scale * (IsAbsolute ? Math.Abs(value) : value))];
+        if (values.Length is < 2 or > MaxDots) return [];
+        return [.. values.Select(value => Scale * (IsAbsolute ? Math.Abs(value) : value))];
     }
 
     /// <summary>The axis of a panel of one condition. If that is undisturbed, it names no period.</summary>
@@ -188,6 +192,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
         select IntervalEstimate.OfLimited(
             limit.EstimateOf(set, new VariantRuns(condition, under.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();
 
+    /// <summary>The limits on this metric's own value that apply to all sets under a condition.</summary>
     private IEnumerable<SetLimit> LimitsIn(string condition) => (comparison?.Shortlist?.Limits ?? []).Where(setLimit =>
         setLimit.Than is null && (setLimit.Set is null || result.Sets.Count == 1) && setLimit.HoldsIn(condition)
         && (setLimit.Limit.Metric.Name == metric || IsOnShare(setLimit.Limit)));
@@ -204,7 +209,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
         where expectation.IsPlain && (expectation.Set is null || result.Sets.Count == 1)
         select new Limit(MetricCatalogue.Named(metric), expectation.Min, expectation.Max));
 
-    /// <summary>The range that meets all limits. A limit on a signed value is no range of its absolute value.</summary>
+    /// <summary>The range that meets all limits; null for none. An axis of absolute values cannot show a limit on the signed value.</summary>
     private Zone? ZoneOf(string label, IEnumerable<Limit> limits)
     {
         Limit[] drawn = [.. limits.Where(limit => !IsAbsolute || limit.IsDistance)];

@@ -6,16 +6,18 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Charts the heights that one execution node executed in one run, by image.</summary>
+/// <summary>Charts the block heights that one execution node executed over time in one run, coloured by image, to show how it diverged or why it did not.</summary>
+/// <remarks>A point is an array of its time in seconds and its height, at the indexes <see cref="Time"/> and <see cref="Height"/>.</remarks>
 /// <param name="processes">The node's processes that executed a block, in order.</param>
 internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Process[] processes)
 {
+    private const int Time = 0, Height = 1;
+
     /// <summary>The minimum time shown before and after the events, in seconds.</summary>
     private const double Margin = 20;
 
     /// <summary>The charts of a diverged node beside the same seed of a set in which it did not diverge.</summary>
-    /// <remarks>It is the first divergence of the commonest cause that has such a run, so that none is picked for its
-    /// looks.</remarks>
+    /// <remarks>It shows the first divergence of the commonest cause that has such a run, so that no example is picked for its looks.</remarks>
     public static TimeChart[] Compare(ScenarioResult result, RecordedRuns runs)
     {
         DivergenceResult rates = result.Divergence!;
@@ -31,12 +33,12 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
             ? Read(runs.Play(key), chosen.Case.Node) : null;
 
         // If the node never reached the block in the other run, that run does not show that its set is safe.
-        if (unaffected?.ReachedAfter(0, divergence.Height) is null) unaffected = null;
+        if (unaffected?.ReachedAfter(seconds: 0, divergence.Height) is null) unaffected = null;
         (double from, double until) = diverged.Window(divergence, unaffected);
-        TimeChart[] charts = [.. unaffected is null ? [] : (TimeChart[])[unaffected.Chart(result, from, until, null)],
-            diverged.Chart(result, from, until, divergence)];
+        List<TimeChart> charts = unaffected is null ? [] : [unaffected.Chart(result, from, until, divergence: null)];
+        charts.Add(diverged.Chart(result, from, until, divergence));
         double[] heights =
-            [.. charts.SelectMany(chart => chart.Lines).SelectMany(line => line.Points, (_, at) => at[1])];
+            [.. charts.SelectMany(chart => chart.Lines).SelectMany(line => line.Points, (_, point) => point[Height])];
         return [.. charts.Select(chart => chart with { Spans = [heights.Min(), heights.Max()] })];
     }
 
@@ -49,7 +51,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
                 && windowed.Case.Divergence is not null))
             .MinBy(run => run.HasDiverged)?.Key;
 
-    /// <summary>Null if the record lacks the node's heights.</summary>
+    /// <summary>Reads a node's processes from a run; null if its record lacks the node's heights.</summary>
     private static NodeHeights? Read(PlayedRun? played, string node)
     {
         if (played?.Course is not { } timeline) return null;
@@ -62,7 +64,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
 
     private static TimeLine LineOf(ExecutedHeights heights, ProcessStart start, Measurement run)
     {
-        // An outdated image is listed after the first one too.
+        // Only without a change of rules does the index tell a new image, as an outdated one is listed after the first too.
         IReadOnlyList<RuleChange> changes = run.Upgrade!.Changes;
         bool isNew = changes is [] ? heights.Image > 0 : changes.Any(change => change.Image == start.Image);
         return new($"image {start.Image}", isNew ? Pen.NewImage : Pen.OldImage,
@@ -76,7 +78,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         foreach (WrongBlocks wrong in process.Start.Wrong)
         {
             // A process that inherits a diverged state has no correct part before it.
-            if (wrong.FromSeconds > process.First[0]) yield return process.Line.Between(from, wrong.FromSeconds);
+            if (wrong.FromSeconds > process.First[Time]) yield return process.Line.Between(from, wrong.FromSeconds);
             TimeLine incorrect = process.Line with { Name = $"{process.Line.Subject}, diverged", Pen = Pen.Diverged };
             // The heights have their times rounded up to milliseconds.
             from = wrong.UntilSeconds + 0.001;
@@ -88,7 +90,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
 
     private static double[] Midpoint(TimeLine line)
     {
-        double at = (line.Points[0][0] + line.Points[^1][0]) / 2;
+        double at = (line.Points[0][Time] + line.Points[^1][Time]) / 2;
         return [at, line.ValueAt(at)];
     }
 
@@ -98,7 +100,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     private (double From, double Until) Window(NodeDivergence divergence, NodeHeights? unaffected)
     {
         double at = divergence.At.TotalSeconds;
-        double first = processes.LastOrDefault(process => process.Start.EndedAtSeconds < at)?.Last[0] ?? at;
+        double first = processes.LastOrDefault(process => process.Start.EndedAtSeconds < at)?.Last[Time] ?? at;
         ulong height = Math.Max(divergence.Height, unaffected?.NearestChange(divergence.Height)?.Height ?? 0);
         double last = Math.Max(at, unaffected?.ReachedAfter(first, height) ?? at);
         if (last - at > 2 * Math.Max(Margin, at - first)) last = at;
@@ -109,12 +111,13 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
 
     /// <summary>The first recorded time after another at which the node executed a height or a later one.</summary>
     private double? ReachedAfter(double seconds, ulong height) => processes.SelectMany(process => process.Line.Points)
-        .FirstOrDefault(point => point[0] >= seconds && point[1] >= height)?[0];
+        .FirstOrDefault(point => point[Time] >= seconds && point[Height] >= height)?[Time];
 
     private RuleChange? NearestChange(double height) => played.Run.Upgrade!.Changes
         .Where(change => change.Height is not null).MinBy(change => Math.Abs(change.Height!.Value - height));
 
-    /// <param name="divergence">Null for the run that spared the node.</param>
+    /// <summary>The chart of this run: the finalized chain, the node's executions and its pauses.</summary>
+    /// <param name="divergence">Null for the run in which the node did not diverge.</param>
     private TimeChart Chart(ScenarioResult result, double from, double until, NodeDivergence? divergence)
     {
         TimeLine chain = RunPicture.Heights("finalized chain", Pen.Chain, played.Course!.Finalized, from,
@@ -137,7 +140,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         return new TimeChart(title, "executed height (blocks)", from, until, [chain, .. idle, .. executed])
         {
             TimeAxis = TimeChart.TimeAxisFor(isCompressed: played.Clock is not null),
-            Zone = OldRules(Midpoint(chain)[1], highest: chain.Points[^1][1]),
+            Zone = OldRules(near: Midpoint(chain)[Height], highest: chain.Points[^1][Height]),
             Callouts = callouts,
         };
     }
@@ -164,11 +167,11 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         double longest = pairs.Select(OfflineSeconds).DefaultIfEmpty().Max();
         foreach ((Process before, Process after) in pairs)
         {
-            double gap = after.First[0] - before.Last[0];
-            yield return new TimeLine("", Pen.Idle, [before.Last, [after.First[0], before.Last[1]]])
+            double gap = after.First[Time] - before.Last[Time];
+            bool isLabelled = OfflineSeconds((before, after)) == longest && longest >= Margin;
+            yield return new TimeLine("", Pen.Idle, [before.Last, [after.First[Time], before.Last[Height]]])
             {
-                Label = OfflineSeconds((before, after)) == longest && longest >= Margin ? [PauseText(longest, gap)]
-                    : [],
+                Label = isLabelled ? [PauseText(longest, gap)] : [],
             };
         }
 
@@ -188,13 +191,13 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
 
     /// <summary>Labels the starts from an earlier state, as after a restore, at which the line drops.</summary>
     private IEnumerable<Callout> Setbacks(double from, double until) => processes.Zip(processes.Skip(1))
-        .Where(pair => pair.First.Last[1] - pair.Second.First[1] >= StartRecorder.Near)
-        .Select(pair => pair.Second).Where(later => later.First[0] >= from && later.First[0] <= until)
-        .Select(later => new Callout(later.First[0], later.First[1], SetbackText(later), Pen.Idle));
+        .Where(pair => pair.First.Last[Height] - pair.Second.First[Height] >= StartRecorder.Near)
+        .Select(pair => pair.Second).Where(later => later.First[Time] >= from && later.First[Time] <= until)
+        .Select(later => new Callout(later.First[Time], later.First[Height], SetbackText(later), Pen.Idle));
 
     private string[] SetbackText(Process process)
     {
-        string setback = Invariant($"goes back to block {process.First[1]}");
+        string setback = Invariant($"goes back to block {process.First[Height]}");
         return IsRestored(process) ? ["restores a backup,", setback] : [setback];
     }
 
@@ -211,18 +214,20 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
             TimeLine line = image.MaxBy(timeLine => (timeLine.Pen != Pen.Diverged, Lag(timeLine)))!;
             bool catchesUp = Lag(line) >= StartRecorder.Near;
             double[] at = catchesUp ? CatchingUp(line) : Midpoint(line);
-            string verb = hasCaughtUp ? "then switches to" : catchesUp ? "catches up on" : "runs";
+            string verb = catchesUp ? "catches up on" : "runs";
+            if (hasCaughtUp) verb = "then switches to";
             string[] remark = hasBothRules && line.Pen == Pen.NewImage ? ["which has both rules"] : [];
-            yield return new Callout(at[0], at[1], [$"{verb} {image.Key}", .. remark], line.Pen);
+            yield return new Callout(at[Time], at[Height], [$"{verb} {image.Key}", .. remark], line.Pen);
             hasCaughtUp |= catchesUp;
         }
 
-        double Lag(TimeLine line) => chain.ValueAt(line.Points[0][0]) - line.Points[0][1];
+        double Lag(TimeLine line) => LagAt(line.Points[0]);
+
+        double LagAt(double[] point) => chain.ValueAt(point[Time]) - point[Height];
 
         double[] CatchingUp(TimeLine line)
         {
-            double end = line.Points.FirstOrDefault(point => chain.ValueAt(point[0]) - point[1] < StartRecorder.Near,
-                line.Points[^1])[0];
+            double end = line.Points.FirstOrDefault(point => LagAt(point) < StartRecorder.Near, line.Points[^1])[Time];
             return Midpoint(line.Between(double.NegativeInfinity, end)!);
         }
     }

@@ -11,9 +11,13 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
 {
     private readonly OrderingRiskText text = new(result);
 
-    public Overview Build() => text.Strategies is not [var first, ..] ? Overview.From() : Overview.From(
-        Chart(first, RiskOutcome.Halt), text.Strategies.Length > 1 ? Totals() : null,
-        Chart(first, RiskOutcome.IncorrectSeal));
+    /// <summary>The first strategy's halts and incorrect seals by stratum, and the totals of all strategies.</summary>
+    public Overview Build()
+    {
+        if (text.Strategies is not [var first, ..]) return Overview.From();
+        return Overview.From(Chart(first, RiskOutcome.Halt), text.Strategies.Length > 1 ? Totals() : null,
+            Chart(first, RiskOutcome.IncorrectSeal));
+    }
 
     private static string NameOf(RiskOutcome outcome) => outcome == RiskOutcome.Halt ? "a halt" : "an incorrect seal";
 
@@ -47,19 +51,29 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
     private ChartRow Row(StratumRisk risk, string? part)
     {
         string label = part ?? "total";
-        string size = risk.LostNodes is null ? text.SizeOf(risk).Text
-            : risk.Events == 0 ? Below(risk).Text : FigureOf(risk).Amount.Text;
         string runs = Invariant($"{risk.Events}/{risk.Runs}");
-        int arm = risk.LostNodes != result.Leading!.LostNodes || risk.Events == 0 ? -1 : result.Leading.Result.Arms
-            .ToList().FindIndex(divergenceArm => divergenceArm.Set == risk.Set);
-        return new ChartRow(label, size,
+        return new ChartRow(label, SizeText(risk),
         [
-            Mark.Of(0, risk.Risk, 100, $"{label}: 95% CI {Ends(risk)}.") with
+            Mark.Of(series: 0, risk.Risk, scale: 100, $"{label}: 95% CI {Ends(risk)}.") with
             {
                 Set = risk.Set,
-                Opens = arm < 0 ? null : new CaseFilter(arm, null, null),
+                Opens = CasesOf(risk),
             },
         ])
         { Badge = risk.LostNodes is null ? "" : $"({runs} runs)", IsTotal = part is null };
+    }
+
+    private string SizeText(StratumRisk risk)
+    {
+        if (risk.LostNodes is null) return text.SizeOf(risk).Text;
+        return risk.Events == 0 ? Below(risk).Text : FigureOf(risk).Amount.Text;
+    }
+
+    /// <summary>The divergences that a mark opens. Only the riskiest stratum's are listed; null for the others.</summary>
+    private CaseFilter? CasesOf(StratumRisk risk)
+    {
+        if (risk.LostNodes != result.Leading!.LostNodes || risk.Events == 0) return null;
+        int arm = result.Leading.Result.Arms.ToList().FindIndex(divergenceArm => divergenceArm.Set == risk.Set);
+        return arm < 0 ? null : new CaseFilter(arm, Role: null, Kind: null);
     }
 }

@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The number on a card of a check, or beside a slider.</summary>
+/// <summary>A card with one number, shown for a regression check or beside a slider.</summary>
 /// <param name="Value">The number with its unit.</param>
 /// <param name="Note">The confidence interval or the reference value.</param>
 internal sealed record KeyNumber(string Label, string Value, string Note)
@@ -38,7 +38,7 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone)
 {
     public string Problems => ChartRow.Joined([.. Listed.Select(problem => problem.Text)]);
 
-    /// <summary>Each of the <see cref="Problems"/>.</summary>
+    /// <summary>The problems that <see cref="Problems"/> joins.</summary>
     internal RowProblem[] Listed { get; init; } = [];
 
     public string Text => ChartRow.Joined(Rank, Problems);
@@ -63,14 +63,14 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone)
         (string rank, Tone tone, bool isOpen) = RankOf(result, set);
         SetPlace? place = result.Decision?.PlaceOf(set).Place;
         if (place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed) rank = ResultTables.PlaceText(place.Value);
-        else if (place >= SetPlace.Halts) (rank, tone) = ("ruled out", Tone.Plain);
+        else if (place is SetPlace.Halts or SetPlace.SealsIncorrectly) (rank, tone) = ("ruled out", Tone.Plain);
         else if (isOpen) return row;
         if (result.Conditions.Count > 1 || result.Decides.Count > 1) rank += " overall";
         if (tone is Tone.Bad) return row with { Listed = [new(rank, CountsRuns: false), .. row.Listed] };
         return row with { Badge = ChartRow.Joined(rank, row.Badge), Tone = row.Problems is "" ? tone : Tone.Plain };
     }
 
-    /// <remarks>Symptoms replace a rank that they decided, or that is still open.</remarks>
+    /// <summary>A set's rank in words, its colour, and whether the rank is still open. The text is empty if the set's symptoms replace it, as they decided the rank or it is open.</summary>
     private static (string Text, Tone Tone, bool IsOpen) RankOf(ScenarioResult result, string set)
     {
         if (result.Committees?.FirstOrDefault(committee => committee.Set == set) is { } size)
@@ -80,18 +80,19 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone)
         }
 
         if (result.Decision?.Ranking.FirstOrDefault(placedSet => placedSet.Set == set) is not { } placed)
-            return ("", Tone.Plain, true);
-        bool showsSymptoms = placed.Place >= SetPlace.Halts || result.Decision.NotRuledOut.Count > 0;
-        if (showsSymptoms && result.AvoidableSymptomsOf(set).Any()) return ("", Tone.Bad, true);
+            return ("", Tone.Plain, IsOpen: true);
+        bool showsSymptoms =
+            placed.Place is SetPlace.Halts or SetPlace.SealsIncorrectly || result.Decision.NotRuledOut.Count > 0;
+        if (showsSymptoms && result.AvoidableSymptomsOf(set).Any()) return ("", Tone.Bad, IsOpen: true);
         (string text, bool isOpen) = ResultTables.Standing(result, set);
         Tone tone = ResultTables.ToneOf(result, set);
-        return tone is Tone.Good ? ($"★ {text}", tone, false) : (text, tone, isOpen);
+        return tone is Tone.Good ? ($"★ {text}", tone, IsOpen: false) : (text, tone, IsOpen: isOpen);
     }
 }
 
-/// <summary>The charts that accompany an answer, selected from the result without further analysis.</summary>
-/// <param name="Numbers">The cards of a check, or those beside a slider; otherwise empty.</param>
-/// <param name="Charts">Those that support the conclusion.</param>
+/// <summary>The charts that accompany an answer, selected from the result without further analysis. The result's subject chooses up to two leading charts. Special charts, such as latency over time, may then displace one, and all others go to tabs.</summary>
+/// <param name="Numbers">The cards of a regression check, or those beside a slider; otherwise empty.</param>
+/// <param name="Charts">The leading charts, which support the conclusion.</param>
 internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<Chart> Charts)
 {
     public const int MaxNumbers = 3;
@@ -161,8 +162,9 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             [.. cards.Select(card => (card, SymptomLabel.Format(result.SymptomsOf(card.Set!).Where(Counts))))];
         return this with
         {
-            Numbers = [.. all.Select(entry =>
-                entry is ({ Tone: Tone.Good }, not "") ? entry.Card with { Tone = Tone.Plain } : entry.Card)],
+            Numbers = [.. all.Select(entry => entry.Card.Tone is Tone.Good && entry.Symptoms is not ""
+                ? entry.Card with { Tone = Tone.Plain }
+                : entry.Card)],
             Symptoms = [.. all.Where(entry => entry.Symptoms.Length > 0)
                 .Select(entry => $"{NameOf(entry.Card.Set!)}: {entry.Symptoms}").Distinct()],
         };
@@ -178,8 +180,9 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     private Overview WithLag(ScenarioResult result)
     {
         if (LagChart.Build(result) is not { } lag) return this;
-        return result.Subject is AnswerSubject.Metrics
-            && MainPicture.MayShow(result, LoadObserver.AlwaysReported.Contains)
+        bool isFirst = result.Subject is AnswerSubject.Metrics
+            && MainPicture.MayShow(result, LoadObserver.AlwaysReported.Contains);
+        return isFirst
             ? this with { Charts = [lag, .. Charts.Take(1)], More = [.. Charts.Skip(1), .. More] }
             : this with { More = [.. More, lag] };
     }
@@ -222,9 +225,11 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     private static Overview Search(ScenarioResult result, TuneResult tune, FigureCharts figures)
     {
         TuneText text = new(result, tune);
-        Settings? settings = text.Values().FirstOrDefault() is { } table ? new Settings(table, null) : null;
+        Settings? settings =
+            text.Values().FirstOrDefault() is { } table ? new Settings(table, Recommended: null) : null;
         if (settings is not null && RankingLeaders.RecommendedByTune(result) is { } recommended)
         {
+            // After the parameters' names come the current set and the proposal.
             int column = recommended == tune.Today ? 1 : 2;
             settings = settings with { Recommended = column, Badge = SetBadge.Of(result, recommended) };
         }

@@ -28,11 +28,19 @@ internal sealed record PageNews(string Answer, bool IsBad)
     /// <summary>The results with fresh seeds, pooled across checks; null if none were ever run.</summary>
     public SeedPools? NewSeeds { get; init; }
 
-    internal string Markup => $"<p id=\"news\"{(IsBad ? " class=\"worse\"" : "")}>{Escape(Answer)}</p>"
-        + (Changes.Count == 0 ? "" : $"\n  <ul id=\"changes\" data-opens=\"{Escape(Opens ?? "")}\">"
-            + $"{string.Concat(Changes.Select(line => $"<li>{Escape(line)}</li>"))}</ul>")
-        + "\n  <script type=\"text/plain\" id=\"check\">"
-        + $"{PageJson.Packed(Overview, PageJson.Default.Overview)}</script>";
+    /// <summary>The HTML of the answer, the list of changes, and the packed data of the charts.</summary>
+    internal string Markup
+    {
+        get
+        {
+            string answer = $"<p id=\"news\"{(IsBad ? " class=\"worse\"" : "")}>{Escape(Answer)}</p>";
+            string items = string.Concat(Changes.Select(line => $"<li>{Escape(line)}</li>"));
+            string changes =
+                Changes.Count == 0 ? "" : $"\n  <ul id=\"changes\" data-opens=\"{Escape(Opens ?? "")}\">{items}</ul>";
+            return answer + changes + "\n  <script type=\"text/plain\" id=\"check\">"
+                + $"{PageJson.Packed(Overview, PageJson.Default.Overview)}</script>";
+        }
+    }
 
     /// <summary>
     /// The check's key numbers and charts. If no run differs from the baseline, the history chart replaces the
@@ -43,18 +51,20 @@ internal sealed record PageNews(string Answer, bool IsBad)
 
     private Chart[] Charts => [.. ((Chart?[])[History, NewSeeds]).OfType<Chart>()];
 
-    private Chart[] Differences =>
-    [
-        .. Pictures.Count == 0 ? (Chart[])[] :
-        [
-            new Intervals("Changes", "Metrics that changed most: each run, and the "
-                + string.Join(" or ", Pictures.Select(chart => chart.Centre).Distinct()),
-                [new Series("before", -2), Series.OfBaseCase("now")], [.. Pictures.Select(chart => chart.Facet)]),
-        ],
-        .. Sets.Count == 0 ? (Chart[])[] : [ChangedRuns],
-    ];
+    private Chart[] Differences
+    {
+        get
+        {
+            Chart?[] charts = [Pictures.Count > 0 ? ChangedMetrics : null, Sets.Count > 0 ? ChangedRuns : null];
+            return [.. charts.OfType<Chart>()];
+        }
+    }
 
-    private Intervals ChangedRuns => new("Runs", "Runs that differ from the baseline", [new Series("runs", 2)],
+    private Intervals ChangedMetrics => new("Changes", "Metrics that changed most: each run, and the "
+        + string.Join(" or ", Pictures.Select(chart => chart.Centre).Distinct()),
+        [new Series("before", Colour: -2), Series.OfBaseCase("now")], [.. Pictures.Select(chart => chart.Facet)]);
+
+    private Intervals ChangedRuns => new("Runs", "Runs that differ from the baseline", [new Series("runs", Colour: 2)],
     [
         new Facet("", "share of runs (%)",
         [
@@ -93,7 +103,7 @@ internal sealed record BeforeAfterChart(
     public (CensoringKind Before, CensoringKind Now) Censoring { get; init; }
 
     internal Facet Facet => new(Caption, Formatter.Axis,
-        [Row("before", 0, Before, Censoring.Before), Row("now", 1, Current, Censoring.Now)]);
+        [Row("before", series: 0, Before, Censoring.Before), Row("now", series: 1, Current, Censoring.Now)]);
 
     internal string Centre => MetricHistory.CentreOf(Metric);
 

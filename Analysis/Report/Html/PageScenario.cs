@@ -4,7 +4,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>A scenario's data in the HTML report.</summary>
+/// <summary>A scenario's data in the HTML report, as the script reads it. The constructor takes what is known before the evaluation, and <see cref="With"/> adds the answer, its charts and the details.</summary>
 /// <param name="Sets">The compared sets, baseline first; empty for a map or grid.</param>
 /// <param name="Repeat">The arguments shared by all replay commands.</param>
 /// <param name="Pictures">The selectable charts.</param>
@@ -49,11 +49,11 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
     /// <summary>The divergences behind the rates; null without an upgrade.</summary>
     public DivergenceList? Divergences { get; init; }
 
-    /// <inheritdoc cref="SetDescriptions"/>
+    /// <summary>The description of each set and condition, by name; null without any.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyDictionary<string, string>? Descriptions { get; init; }
 
-    /// <inheritdoc cref="SetDescriptions.Values"/>
+    /// <summary>How the sets differ, in a line each: the baseline's values, and what each other set changes.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyDictionary<string, string>? Values { get; init; }
 
@@ -67,7 +67,7 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
     /// <summary>Each set's rank in the decision, best first.</summary>
     public IReadOnlyList<SetBadge> Places { get; init; } = [];
 
-    /// <summary>Adds what a proposal cannot look up in the user's file: the sets' values, and a confirmation.</summary>
+    /// <summary>Adds what a reader of an answer from <c>watch</c> cannot find in the scenario file: the edited sets' values, and the seeds of a confirmation.</summary>
     private AnswerParts WithSession(AnswerParts parts, ScenarioResult result) => parts with
     {
         Sets =
@@ -89,7 +89,8 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
         IReadOnlyList<string> leading = recommended.Length > 0 ? recommended : result.Sets;
         bool isBaseline = result.Sets.Take(1).Contains(Subject);
         string? rival = isBaseline ? null : Subject;
-        Overview charts = Overview.Of(result, comparison, Pictures), overview = Budget.AddedTo(charts, result, rival);
+        Overview charts = Overview.Of(result, comparison, Pictures);
+        Overview overview = Budget.AddedTo(charts, result, rival);
         if (Subject is not null && comparison is not null) overview = overview.About(Subject, result, comparison);
         SubjectText? text = Subject is null || comparison is null ? null
             : SubjectText.Of(result, comparison, overview, recommended.FirstOrDefault());
@@ -122,9 +123,15 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
             Places = Sets.Count == 0 ? [] : [.. SetBadge.All(result)],
         };
 
-        bool IsInOverview(Chart picture) => overview.Charts.Concat(overview.More).Any(chart =>
-            picture is TimeCharts timeCharts ? timeCharts.Name == (chart as TimeCharts)?.Name
-            : picture is Map or TimeSeriesChart or StageLatencyChart && chart.GetType() == picture.GetType());
+        bool IsInOverview(Chart picture) =>
+            overview.Charts.Concat(overview.More).Any(chart => ShowsSame(picture, chart));
+
+        static bool ShowsSame(Chart picture, Chart chart) => picture switch
+        {
+            TimeCharts timeCharts => timeCharts.Name == (chart as TimeCharts)?.Name,
+            Map or TimeSeriesChart or StageLatencyChart => chart.GetType() == picture.GetType(),
+            _ => false,
+        };
 
         Chart Complete(Chart picture) => picture switch
         {

@@ -22,23 +22,29 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnEvent> Chapt
         StoryEvent key = story.KeyEvent;
         Dictionary<string, StoryMoment> moments = new StoryMoments(run, timeline, story).List();
         HashSet<StoryEvent?> linked = [key, .. moments.Values.Select(moment => moment.StoryEvent)];
+
+        // A long story keeps the events that something links to, and then the most important kinds.
         StoryEvent[] kept = [.. story.Events.Index()
-            .OrderBy(entry => (!linked.Contains(entry.Item), entry.Item.Kind)).Take(MaxChapters)
+            .OrderByDescending(entry => linked.Contains(entry.Item)).ThenBy(entry => entry.Item.Kind).Take(MaxChapters)
             .OrderBy(entry => entry.Index).Select(entry => entry.Item)];
         var indexes = run.Nodes.Index().ToDictionary(entry => entry.Item.Name, entry => entry.Index);
-        return new Playback(story.Headline,
-            [.. kept.Select(storyEvent => new DrawnEvent(Short(storyEvent.ReportedAt)!.Value,
-                StoryWords.Time(storyEvent.At, run.Clock),
-                storyEvent.Text, storyEvent.IsTrouble, [.. storyEvent.Marked.Select(name => indexes[name])]))],
-            Array.IndexOf(kept, key), story.Events.Count - kept.Length,
+
+        // The last two series are the executed and sealed heights, which a run without a pipeline lacks.
+        const int PipelineSeries = 2;
+        return new Playback(story.Headline, [.. kept.Select(ChapterOf)],
+            Opens: Array.IndexOf(kept, key), Omitted: story.Events.Count - kept.Length,
             timeline.Series.Max(series => series.Resolution),
-            [.. timeline.Series.SkipLast(run.HasPipeline ? 0 : 2).Select(DrawnSteps.Of)],
+            [.. timeline.Series.SkipLast(run.HasPipeline ? 0 : PipelineSeries).Select(DrawnSteps.Of)],
             [.. run.Partitions.Select(period => new DrawnPartition(Short(period.During.From)!.Value,
                 period.During.Until <= run.End ? Short(period.During.Until) : null, period.Sides, period.Names))])
         {
             Moments = moments.ToDictionary(named => named.Key, named => new DrawnMoment(
                 Short(named.Value.At)!.Value, Array.IndexOf(kept, named.Value.StoryEvent), named.Value.Node)),
         };
+
+        DrawnEvent ChapterOf(StoryEvent storyEvent) => new(Short(storyEvent.ReportedAt)!.Value,
+            StoryWords.Time(storyEvent.At, run.Clock), storyEvent.Text, storyEvent.IsTrouble,
+            [.. storyEvent.Marked.Select(name => indexes[name])]);
     }
 }
 
@@ -46,7 +52,7 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnEvent> Chapt
 internal sealed record DrawnMoment(double At, int Chapter, string? Node);
 
 /// <summary>A chapter of the story.</summary>
-/// <param name="At">The simulated second at which the picture shows what it says.</param>
+/// <param name="At">The simulated second at which the replay shows what the chapter says.</param>
 /// <param name="Time">Its time as <c>explain</c> prints it.</param>
 /// <param name="Nodes">The indexes of the nodes to highlight.</param>
 internal sealed record DrawnEvent(double At, string Time, string Text, bool IsTrouble, int[] Nodes);

@@ -35,6 +35,8 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
     }
 
     /// <summary>Builds the tab, which opens on the first run. Runs under a condition add a selector.</summary>
+    /// <param name="by">The names of the selectors that identify a set, such as a sweep's factors.</param>
+    /// <param name="valuesOf">Gives a set's value in each of those selectors.</param>
     /// <param name="baseCase">The scenario without a condition; null for that of the first run.</param>
     internal static ReplayChart Of(IReadOnlyList<PlayedRun> shown, IReadOnlyList<string> sets, IReadOnlyList<string> by,
         Func<string, IReadOnlyList<string>> valuesOf, string? baseCase = null)
@@ -49,11 +51,10 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
             .. hasConditions ? [Choose("condition", keys.Select(ConditionOf))] : (Choice[])[],
             Choose("seed", keys.OrderBy(key => key.Seed).Select(SeedOf)),
         ];
-        return new ReplayChart(
-            choices, [.. shown.Select(playedRun => RunReplay.Of(playedRun, PlaceOf(playedRun.Run.Key)) with
-        {
-            Scenario = IsBaseCase(playedRun.Run.Key) ? null : playedRun.Run.Key.Scenario,
-        })]);
+        return new ReplayChart(choices, [.. shown.Select(ReplayOf)]);
+
+        RunReplay ReplayOf(PlayedRun played) => RunReplay.Of(played, PlaceOf(played.Run.Key)) with
+        { Scenario = IsBaseCase(played.Run.Key) ? null : played.Run.Key.Scenario };
 
         bool IsBaseCase(RunKey key) => key.Scenario == baseScenario;
 
@@ -96,13 +97,13 @@ internal sealed record RunReplay(IReadOnlyList<int> Place, string Set, ulong See
     /// <summary>The scenario's name with the run's condition; null in the base case.</summary>
     public string? Scenario { get; init; }
 
-    /// <inheritdoc cref="Symptoms.Label"/>
+    /// <summary>The most severe thing that the run does, such as "halts"; null without symptoms and diverged nodes.</summary>
     public string? Harm { get; init; }
 
-    /// <summary>What qualifies its headline; usually empty.</summary>
+    /// <summary>A caveat to the run's headline, such as that its set is not in flow-go; usually empty.</summary>
     public string Note { get; init; } = "";
 
-    /// <inheritdoc cref="RunClock.Knots"/>
+    /// <summary>The points that map simulated to real time; null without time compression.</summary>
     public IReadOnlyList<RunClock.Knot>? Clock { get; init; }
 
     internal static RunReplay Of(PlayedRun played, IReadOnlyList<int> place)
@@ -201,9 +202,8 @@ internal sealed record DrawnProcess(int Image, double From, double? Until, strin
             (double at, bool isUp) = (state.At / 1e3, !state.Flags.HasFlag(NodeFlags.Offline));
             bool wasUp = all is [.., { Until: null }];
             if (isUp == wasUp) continue;
-            if (isUp) all.Add(new DrawnProcess(Image: 0, at, Until: null, Came: "", Ended: "", at, Wrong: [],
-                Found: []));
-            else all[^1] = all[^1] with { Until = at };
+            if (!isUp) all[^1] = all[^1] with { Until = at };
+            else all.Add(new(Image: 0, From: at, Until: null, Came: "", Ended: "", Works: at, Wrong: [], Found: []));
         }
 
         return all;

@@ -15,6 +15,7 @@ namespace FlowSim.Analysis.Report.Html;
 /// Base64-encoded, so scenario text cannot close a tag, and the script inserts it only as text.</remarks>
 internal static class ResultPage
 {
+    /// <summary>All scripts of the page: <c>page.js</c> first, and then the others by name.</summary>
     private static readonly string Script = string.Concat(typeof(ResultPage).Assembly.GetManifestResourceNames()
         .Where(name => name.StartsWith("Page/", StringComparison.Ordinal)
             && name.EndsWith(".js", StringComparison.Ordinal))
@@ -69,6 +70,7 @@ internal static partial class Template
         using StreamWriter page = new(stream, new UTF8Encoding(), bufferSize: 1 << 14, leaveOpen: true);
         foreach ((int index, string piece) in Placeholder().Split(Resource(name)).Index())
         {
+            // Splitting on a pattern with a group alternates the text with the placeholders' names.
             bool isPlaceholder = index % 2 == 1;
             page.Write(isPlaceholder ? textOf(piece) : piece);
         }
@@ -114,6 +116,7 @@ internal sealed partial record PageBlock(string Scenario, string Key, string Dat
     public static IEnumerable<PageBlock> In(string page) => Block().Matches(page)
         .Select(found => new PageBlock(found.Groups[1].Value, found.Groups[2].Value, found.Groups[3].Value));
 
+    /// <summary>Matches a <see cref="Markup"/>, and captures its scenario, key and data.</summary>
     [GeneratedRegex("""<script type="text/plain" data-scenario="([^"]+)" data-key="(\w+)">([^<]+)</script>""")]
     private static partial Regex Block();
 }

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The risk of an exposed start against how far the node is behind, on a logarithmic axis.</summary>
+/// <summary>Charts the risk that a node diverges after a start that exposes it to the wrong rules, against how far it is behind the activation, on a logarithmic axis.</summary>
 /// <param name="Ticks">The first and the last are the ends of the axis.</param>
 internal sealed record RiskChart(
     string Title, string Axis, IReadOnlyList<RiskTick> Ticks, IReadOnlyList<RiskLine> Lines) : Chart
@@ -14,11 +14,13 @@ internal sealed record RiskChart(
         (double from, double until) = RiskCurve.Span(curves);
         return new RiskChart($"{RiskText.Title} (95% CI)", RiskText.Axis,
             [.. RiskText.Ticks(from, until).Select(time => new RiskTick(time, ExposureValues.Time(time).Text))],
-            [.. curves.Select((curve, i) => new RiskLine(
-                Series.OfOther(result, ExposureValues.NameOf(curve, curves), i + 1),
-                [.. curve.Points(from, until).Select(at => (double[])[Round(at.SecondsBehind), Round(100 * at.Risk)])],
-                [.. curve.Bins.Select(bin => MarkOf(curve, bin))],
-                Times(curve, hasDiverged: true), Times(curve, hasDiverged: false)))]);
+            [.. curves.Select(LineOf)]);
+
+        RiskLine LineOf(RiskCurve curve, int index) => new(
+            Series.OfOther(result, ExposureValues.NameOf(curve, curves), index + 1),
+            [.. curve.Points(from, until).Select(at => (double[])[Round(at.SecondsBehind), Round(100 * at.Risk)])],
+            [.. curve.Bins.Select(bin => MarkOf(curve, bin))],
+            Diverged: Times(curve, hasDiverged: true), Others: Times(curve, hasDiverged: false));
     }
 
     private static RiskMark MarkOf(RiskCurve curve, RiskBin bin) => new(bin.SecondsBehind,
@@ -44,7 +46,7 @@ internal sealed record RiskTick(double Seconds, string Label);
 /// <summary>The formula and the simulated starts for one share of changed chunks.</summary>
 /// <param name="Formula">Pairs of seconds behind and risk in percent.</param>
 /// <param name="Diverged">The seconds behind of the single starts that diverged.</param>
-/// <param name="Others">Those of the other exposed starts.</param>
+/// <param name="Others">The seconds behind of the other exposed starts.</param>
 internal sealed record RiskLine(Series Series, IReadOnlyList<double[]> Formula, IReadOnlyList<RiskMark> Marks,
     IReadOnlyList<double> Diverged, IReadOnlyList<double> Others);
 

@@ -39,11 +39,11 @@ internal static class RiskOverview
             string text = least + Notation.TwoDigits("", per).Number(risk.Risk.Value);
             return new ChartRow(risk.Strategy, text,
             [
-                Mark.Of(0, risk.Risk, per, $"{risk.Strategy}: {text} {unit}, from {Runs(result, risk)}.") with
+                Mark.Of(series: 0, risk.Risk, per, $"{risk.Strategy}: {text} {unit}, from {Runs(result, risk)}.") with
                 {
                     IsCensored = least.Length > 0,
                     Set = risk.Set,
-                    Opens = isWith && risk.Events > 0 ? new CaseFilter(arm, null, null) : null,
+                    Opens = isWith && risk.Events > 0 ? new CaseFilter(arm, Role: null, Kind: null) : null,
                 },
             ])
             { Badge = Invariant($"({risk.Events}/{risk.Runs} screened runs)") };

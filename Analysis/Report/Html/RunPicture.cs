@@ -2,15 +2,14 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The picture of a single upgrade: its nodes, which the replay's data has, above the chain's progress.
-/// </summary>
+/// <summary>The main picture of a single run of an upgrade: the nodes' timelines above a chart of the chain's progress. This record has only the chart, as the script takes the nodes from the replay's data.</summary>
 internal sealed record RunPicture(TimeChart Progress) : Chart
 {
     private const int Samples = 200;
 
     internal PlayedRun Played { get; private init; } = null!;
 
-    /// <summary>Null for a run without its timeline.</summary>
+    /// <summary>Draws a run; null if its timeline was not recorded.</summary>
     public static RunPicture? Draw(PlayedRun? played)
     {
         if (played is not { Course: { } timeline }) return null;

@@ -5,12 +5,15 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Charts how far each set is from the epoch's schedule over time, and when it recovers. A second pane below
-/// shows the view time.</summary>
+/// <summary>Charts how far each set is from the epoch's schedule over time, and when it recovers. A second pane below shows the view time.</summary>
+/// <remarks>A point is an array of its time and its value, at the indexes <see cref="Time"/> and <see cref="Value"/>.</remarks>
 internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
 {
     public const string Tab = "Schedule";
 
+    private const int Time = 0, Value = 1;
+
+    /// <summary>The Answer's finding that one set recovers sooner because it overshoots less; null for none.</summary>
     private readonly OvershootReason? reason = OvershootReason.Find(result);
 
     /// <summary>A chart per condition, beginning with the one that the Answer's reason is about.</summary>
@@ -22,11 +25,11 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
            select chart,
     ]);
 
-    /// <summary>The upper panes of its <see cref="Charts"/>.</summary>
+    /// <summary>Only the upper panes of some <see cref="Charts"/>, with the schedule error.</summary>
     public static TimeCharts Errors(TimeCharts both) =>
         new(Tab, "Schedule error over time", [.. both.Conditions.Select(chart => chart with { Below = [] })]);
 
-    /// <summary>The lower panes.</summary>
+    /// <summary>Only the lower panes, with the view time.</summary>
     public static TimeCharts ViewTimes(TimeCharts both) => new(Tab, "Mean view time",
         [.. both.Conditions.Select(chart => chart.Below[0] with { Name = chart.Name })]);
 
@@ -63,7 +66,7 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
             .Where(line => line.Points is not [])];
         // A stall's views would flatten the others.
         double ceiling = 1.5 * lines.Select(LowerQuartile).Concat(targets).DefaultIfEmpty().Max();
-        double[]? peak = lines.SelectMany(line => line.Points).MaxBy(point => point[1]);
+        double[]? peak = lines.SelectMany(line => line.Points).MaxBy(point => point[Value]);
         IEnumerable<TimeLine> targetLines = targets.Select((target, i) =>
             new TimeLine("", Pen.Idle, [[data.From, target], [data.Until, target]])
             { Label = i == 0 ? ["target"] : [] });
@@ -73,14 +76,14 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
             Unit = " s",
             Spans = [0],
             Ceiling = ceiling,
-            Callouts = peak?[1] > ceiling
-                ? [new(peak[0], ceiling, [Invariant($"cut off: up to {peak[1]:0.#} s")], Pen.Chain)]
+            Callouts = peak?[Value] > ceiling
+                ? [new(peak[Time], ceiling, [Invariant($"cut off: up to {peak[Value]:0.#} s")], Pen.Chain)]
                 : [],
             Notes = [Note(sets, hasRecoveries: false)],
         };
 
         static double LowerQuartile(TimeLine line) =>
-            line.Points.Select(point => point[1]).Order().ElementAt(line.Points.Count / 4);
+            line.Points.Select(point => point[Value]).Order().ElementAt(line.Points.Count / 4);
     }
 
     private TimeLine LineOf(OverlaidSet set, IEnumerable<double[]> points)
@@ -92,7 +95,7 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
     private DrawnSet Draw(OverlaidSet set, OverlaidCondition data, string condition)
     {
         TimeLine line = LineOf(set, data.PointsOf(set.Errors));
-        if (line.Points is []) return new DrawnSet(line, null, null);
+        if (line.Points is []) return new DrawnSet(line, Recovered: null, Overshot: null);
 
         IntervalEstimate? time = result.IsCancelled(set.Set, condition) ? null
             : result.Find(Recovery.Time.Name, set.Set, condition)?.Estimate
@@ -104,9 +107,9 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
 
         // A recovery whose start varies has no place on the time axis.
         if (set.RecoveryStart + time?.Value is not { } at)
-            return new DrawnSet(line with { Label = rows }, null, overshot);
+            return new DrawnSet(line with { Label = rows }, Recovered: null, overshot);
 
-        // One that did not end is labelled at its bound, without a mark.
+        // A recovery that did not end is labelled at its bound, without a mark.
         at = Math.Clamp(at, data.From, data.Until);
         Callout recovered = new(at, line.ValueAt(at), rows, line.Pen, IsMarked: time!.Censoring is CensoringKind.None);
         return new DrawnSet(line, recovered, overshot);
@@ -125,10 +128,11 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
             return null;
 
         // A fault leaves the epoch late. A start may leave it early, and then the overshoot is on the late side.
-        double side = start > 0 ? 1 : Math.Sign(recovery.Points[0][1]);
-        double[] peak = recovery.Points.MinBy(point => side * point[1])!;
+        double side = start > 0 ? 1 : Math.Sign(recovery.Points[0][Value]);
+        double[] peak = recovery.Points.MinBy(point => side * point[Value])!;
         // Other sets peak nearby, so the label names its own.
-        return new Callout(peak[0], peak[1], [line.Name, $"overshoots by {ReasonText.Overshoot(named)}"], line.Pen);
+        string[] label = [line.Name, $"overshoots by {ReasonText.Overshoot(named)}"];
+        return new Callout(peak[Time], peak[Value], label, line.Pen);
     }
 
     private string Note(OverlaidSet[] sets, bool hasRecoveries)

@@ -3,14 +3,16 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report.Html;
 
 /// <summary>A set, strategy or condition in a chart. It has the same marker in all charts of its scenario.</summary>
-/// <param name="Colour">Selects colour, shape and dash pattern. Sets count up from 0, the baseline's grey. All else
-/// counts down from -1, the base case, and has shapes that no set has.</param>
+/// <param name="Colour">A number that selects colour, shape and dash pattern. Sets count up from 0, the baseline's grey. Conditions and all other series count down from -1, the base case, and have shapes that no set has.</param>
 internal sealed record Series(string Name, int Colour)
 {
-    /// <summary>A set. Where a sweep varies several sets or strategies, each keeps its number at all levels.</summary>
-    public static Series OfSet(ScenarioResult result, string set, string name) => new(name, HasLines(result)
-        ? SetOverview.IndexIn(result.Sets.Select(other => LineOf(result, other)).Distinct(), LineOf(result, set))
-        : SetOverview.IndexIn(result.Sets, set));
+    /// <summary>The series of a set. If a sweep has a line for each of several sets or strategies, all sets of one line share its colour.</summary>
+    public static Series OfSet(ScenarioResult result, string set, string name)
+    {
+        if (!HasLines(result)) return new(name, SetOverview.IndexIn(result.Sets, set));
+        IEnumerable<string> lines = result.Sets.Select(other => LineOf(result, other)).Distinct();
+        return new(name, SetOverview.IndexIn(lines, LineOf(result, set)));
+    }
 
     /// <summary>The line of a sweep that a set is on.</summary>
     /// <param name="index">Its place among the lines; null for the only one.</param>
@@ -20,7 +22,7 @@ internal sealed record Series(string Name, int Colour)
         return index is { } line ? OfOther(result, name, line) : OfBaseCase(name);
     }
 
-    /// <summary>Estimates under the scenario's own assumptions, whose rows say what they are.</summary>
+    /// <summary>The series of the base case, also for a chart whose rows name what they show.</summary>
     public static Series OfBaseCase(string name) => new(name, -1);
 
     public static Series OfCondition(ScenarioResult result, string condition) =>

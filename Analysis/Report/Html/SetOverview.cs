@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The key numbers and charts of one or more parameter sets.</summary>
+/// <summary>Chooses and builds the charts and cards (key numbers) that compare parameter sets: their values, their paired differences, their limits, and the distributions of their finality latency.</summary>
 /// <param name="comparison">The runs and limits; null if only the result is known.</param>
 internal sealed class SetOverview(ScenarioResult result, StudyComparison? comparison)
 {
@@ -22,8 +22,15 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
     /// <summary>
     /// The set that the report's conclusion describes. Of two paired sets, this is never the baseline.
     /// </summary>
-    public string Subject => result.Committees?.MaxBy(committee => (committee.MeetsLimits, committee.Size))?.Set
-        ?? (result.Sets.Count <= 2 ? result.Sets[^1] : Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First());
+    public string Subject
+    {
+        get
+        {
+            if (result.Committees?.MaxBy(size => (size.MeetsLimits, size.Size)) is { } largest) return largest.Set;
+            if (result.Sets.Count <= 2) return result.Sets[^1];
+            return Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First();
+        }
+    }
 
     private Contrast? Improvement =>
         result.Decision is { } decision ? RankingLeaders.Improvement(result, decision) : null;
@@ -50,9 +57,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         .. ((string?[])
         [
             .. LoadText.IsRequested(result) ? LoadObserver.AlwaysReported : [],
-            result.Sets.Count > 1 ? KeyContrasts.Select(contrast => result.RankedAs(contrast.Metric)).FirstOrDefault()
-                : result is { RankingMetrics.Count: 0, Expectations: [var expected, ..] } ? expected.Metric
-                : SingleSetText.MainOf(result)?.Metric,
+            ConclusionMetric,
             .. result.RankingMetrics, .. Limits.Select(limit => limit.Limit.Metric.Name),
             .. result.Expectations.Select(expectation => expectation.Metric),
             .. result.KeyMetrics.Intersect(LoadObserver.AlwaysReported),
@@ -63,6 +68,16 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
             .Where(metric => result.Estimates.Any(metricEstimate => metricEstimate.Metric == metric
                 && metricEstimate.Estimate is not null)),
     ];
+
+    private string? ConclusionMetric
+    {
+        get
+        {
+            if (result.Sets.Count > 1) return KeyContrasts is [var first, ..] ? result.RankedAs(first.Metric) : null;
+            if (result is { RankingMetrics.Count: 0, Expectations: [var expected, ..] }) return expected.Metric;
+            return SingleSetText.MainOf(result)?.Metric;
+        }
+    }
 
     private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? result.Sets;
 
@@ -90,12 +105,11 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
                 [latency, Differences, Values, limits],
             _ => [Values, Differences, limits, latency],
         };
-        if (result.Curve is not null && sweep.Length > 0)
-            return Overview.From(sweep[0]) with { More = [.. charts.OfType<Chart>()] };
-        return !hasHalt && result.Sets.Count > MaxCurves && sweep is [var trend, ..]
-            && trend.Levels.All(level => level.Value is not null)
-            ? Overview.From(trend) with { More = [.. charts.OfType<Chart>()] }
-            : Overview.From(charts);
+        if (sweep is not [var trend, ..]) return Overview.From(charts);
+        bool hasManyNumericLevels =
+            result.Sets.Count > MaxCurves && trend.Levels.All(level => level.Value is not null);
+        bool doesSweepLead = result.Curve is not null || (!hasHalt && hasManyNumericLevels);
+        return doesSweepLead ? Overview.From(trend) with { More = [.. charts.OfType<Chart>()] } : Overview.From(charts);
     }
 
     /// <summary>The cards beside a slider.</summary>
@@ -141,13 +155,15 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
     /// Formats the reference value and verdict. The change is the paired one, as in the conclusion, which is noted if
     /// it differs from the difference of the two values.
     /// </summary>
-    private static string Versus(Contrast contrast, MetricFormatter format) =>
-        $"vs {contrast.Reference} ({format.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
-        + (contrast.Difference is { Censoring: CensoringKind.None, Statistic: Statistic.Median } paired
+    private static string Versus(Contrast contrast, MetricFormatter format)
+    {
+        bool differsFromValues =
+            contrast.Difference is { Censoring: CensoringKind.None, Statistic: Statistic.Median } paired
             && contrast.Compared is ({ } set, { } reference)
-            && format.Number(paired.Value) != format.Number(set.Value - reference.Value)
-                ? "; the change is the median per seed"
-                : "");
+            && format.Number(paired.Value) != format.Number(set.Value - reference.Value);
+        return $"vs {contrast.Reference} ({format.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
+            + (differsFromValues ? "; the change is the median per seed" : "");
+    }
 
     /// <summary>The chart of the leading metrics' estimates.</summary>
     public Intervals? Values =>
@@ -157,7 +173,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
     public Intervals? Differences => field ??= DifferenceChart.Build(result, "Differences", ChartedMetrics);
 
     /// <summary>The latency distributions of the leading sets.</summary>
-    public Distribution? Latency => field ??= LatencyOf(null);
+    public Distribution? Latency => field ??= LatencyOf(only: null);
 
     /// <summary>
     /// The chart of finality latency distributions. Several sets get a curve each, under the condition that the
@@ -172,12 +188,13 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
             : [.. (only is null ? DrawnSets() : [Baseline, only]).Distinct()
                 .Select(set => CurveOf(Series.OfSet(result, set, Marked(set)), set, condition))];
         if (curves.All(curve => curve.Seconds.Count < 2)) return null;
-        return new Distribution(
-            "Finality latency"
-            + PeriodText.Over(result, ArrivalObserver.FinalP50.Name, result.Sets.Count > 1 ? condition : null)
-            + (result.Sets.Count > 1 ? MetricFormatter.Under(condition, result) : "")
-            + (only is null && curves.Length < result.Sets.Count ? Invariant($" of {curves.Length} of the sets") : "")
-            + $"{(only is null ? ": distribution" : "")} (median of runs)", Measurement.LatencyShares, curves);
+        bool hasSeveralSets = result.Sets.Count > 1;
+        string title = "Finality latency"
+            + PeriodText.Over(result, ArrivalObserver.FinalP50.Name, hasSeveralSets ? condition : null);
+        if (hasSeveralSets) title += MetricFormatter.Under(condition, result);
+        if (only is null && curves.Length < result.Sets.Count) title += Invariant($" of {curves.Length} of the sets");
+        if (only is null) title += ": distribution";
+        return new Distribution($"{title} (median of runs)", Measurement.LatencyShares, curves);
 
         IEnumerable<string> DrawnSets()
         {
@@ -246,21 +263,26 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
     private SetSample? RunsOf(string set, string condition)
     {
         var variant = comparison?.Variants.FirstOrDefault(under => under.Name == condition)?.Judged;
-        return variant?.IndexOf(set) is >= 0 and int index ? variant.Groups[index] : null;
+        int index = variant?.IndexOf(set) ?? -1;
+        return index < 0 ? null : variant!.Groups[index];
     }
 
-    private static string Uncertainty(MetricEstimate metricEstimate, MetricFormatter format) =>
-        metricEstimate.RunsWithAny is { } any ? Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}")
-        : metricEstimate.Estimate!.Never is not null ? BoundText.Endless
-        : metricEstimate.Estimate.Censoring is not CensoringKind.None ? "censored: runs halted or ended first"
-        : $"median of {Strings.Count(metricEstimate.Estimate.Runs, "run")}"
-            + (format.Interval(metricEstimate.Estimate)?.Text is { } interval ? $" · {interval}" : "")
+    private static string Uncertainty(MetricEstimate metricEstimate, MetricFormatter format)
+    {
+        if (metricEstimate.RunsWithAny is { } any)
+            return Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}");
+        IntervalEstimate estimate = metricEstimate.Estimate!;
+        if (estimate.Never is not null) return BoundText.Endless;
+        if (estimate.Censoring is not CensoringKind.None) return "censored: runs halted or ended first";
+        return $"median of {Strings.Count(estimate.Runs, "run")}"
+            + (format.Interval(estimate)?.Text is { } interval ? $" · {interval}" : "")
             + (metricEstimate.SkewedMean is { } mean ? $" · mean {format.Text(mean)}" : "");
+    }
 
     internal static string WithInterval(MetricFormatter format, IntervalEstimate estimate, bool isSigned) =>
         format.Cell(estimate, isSigned).Text
             + (format.Interval(estimate)?.Text is { } interval ? $" ({interval})" : "");
 
     internal static int IndexIn(IEnumerable<string> names, string name) =>
-        names.TakeWhile(text => text != name).Count();
+        names.TakeWhile(other => other != name).Count();
 }

@@ -3,7 +3,7 @@ using System.Net;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>A printable briefing for readers who do not know FlowSim.</summary>
+/// <summary>A printable briefing for readers who do not know FlowSim, such as the runbook that <c>flowsim brief</c> writes for operators.</summary>
 /// <param name="Lead">The opening. An empty line separates its paragraphs.</param>
 /// <param name="Parts">The questions, most urgent first.</param>
 /// <param name="Small">The small print: assumptions and sources.</param>
@@ -27,13 +27,11 @@ internal sealed record Sheet(string Title, string Lead, IReadOnlyList<SheetPart>
 }
 
 /// <summary>A step of a checklist.</summary>
-/// <param name="Command">A shell command without a user's text; null for a decision or an action without one.</param>
+/// <param name="Command">A shell command, which never contains text from a scenario; null if the step has no command.</param>
 /// <param name="Expected">What the step yields if all is well.</param>
 /// <param name="Otherwise">What to do if it does not.</param>
 internal sealed record SheetStep(
-    string Name, string Who, string Action, string? Command, string Expected, string Otherwise)
-{
-}
+    string Name, string Who, string Action, string? Command, string Expected, string Otherwise);
 
 /// <summary>A question with its answer.</summary>
 /// <param name="Answer">The answer in a sentence or two.</param>

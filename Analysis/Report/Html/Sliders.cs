@@ -55,10 +55,15 @@ internal sealed record Sliders : Chart
                 point.Sets.Contains(subject))),
         };
 
-        Overview At(string[] pointSets) => result.IsArmStudy ? new ArmOverview(result).At(pointSets)
-            : Overview.From(sets.LatencyOf(pointSets[0])).WithCards(result,
-                sets.Cards(pointSets[0])
-                    .Select(number => number with { Label = MetricFormatter.Capitalized(number.Parts![0]) }));
+        Overview At(string[] pointSets)
+        {
+            if (result.IsArmStudy) return new ArmOverview(result).At(pointSets);
+
+            // Outside an upgrade study a point is one set. The sliders name it, so its cards name only their metrics.
+            string set = pointSets[0];
+            return Overview.From(sets.LatencyOf(set)).WithCards(result,
+                sets.Cards(set).Select(card => card with { Label = MetricFormatter.Capitalized(card.Parts![0]) }));
+        }
     }
 }
 

@@ -5,7 +5,7 @@ using static FlowSim.Analysis.Measures.TimelineEventKind;
 namespace FlowSim.Analysis.Report.Html;
 
 /// <summary>A simulated time, and the story event that describes it, if any.</summary>
-/// <param name="Node">The node whose history tells it instead; null for none.</param>
+/// <param name="Node">The node whose history explains the moment; null if the story does.</param>
 internal sealed record StoryMoment(SimTime At, StoryEvent? StoryEvent = null, string? Node = null);
 
 /// <summary>Finds the moment of a run to which the Replay tab jumps when a cell of "What happened" is
@@ -16,7 +16,7 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
 
     private IEnumerable<DivergenceCase> Cases => run.Divergence?.Cases ?? [];
 
-    /// <summary>The run's events by their <see cref="KeyCell.Event"/>.</summary>
+    /// <summary>The moment for each kind of cell, by its <see cref="KeyCell.Event"/>: a finding's code, or the name of a stall or a loss. Kinds that the run does not have are left out.</summary>
     public Dictionary<string, StoryMoment> List() => ListStalls().Concat(ListLosses()).Concat(ListFindings())
         .Where(found => found.Moment is not null).DistinctBy(found => found.Event)
         .ToDictionary(found => found.Event, found => found.Moment!);
@@ -75,11 +75,15 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
             .Select(code => (code, Find(timeline.EndedAt))),
     ];
 
-    private StoryMoment? Find(SimTime? time) => time is not { } at ? null
-        : MomentOf(story.Events.Where(storyEvent => storyEvent.At == at).MinBy(storyEvent => !storyEvent.IsTrouble))
-            ?? new(at);
+    /// <summary>The moment at a time, with the story's event there if it has one, preferably a trouble.</summary>
+    private StoryMoment? Find(SimTime? time)
+    {
+        if (time is not { } at) return null;
+        StoryEvent? eventThen = story.Events.Where(other => other.At == at).MaxBy(other => other.IsTrouble);
+        return MomentOf(eventThen) ?? new(at);
+    }
 
-    /// <summary>A stall that only follows from another stage's has no event of its own.</summary>
+    /// <summary>The moment that explains a stall: the event of its cause, or else its start. A stall that only follows from another stage's has no event of its own.</summary>
     private StoryMoment? Find(RunStall? stall)
     {
         if (stall?.Simulated.From is not { } from) return null;
@@ -94,7 +98,7 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
         : FindLongest(disruption => disruption.Stage is not StalledStage.Epochs && window.Overlaps(disruption.During))
             ?? FindOverload() ?? Find(window.During?.From);
 
-    /// <summary>Of a disruption's events, the one that tells its cause.</summary>
+    /// <summary>The moment of the longest matching disruption. Of its events, it prefers the one that tells its cause.</summary>
     private StoryMoment? FindLongest(Predicate<Disruption> matches) => MomentOf((
         from storyEvent in story.Events
         let disruption = storyEvent.Episode as Disruption
@@ -105,10 +109,12 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
     private StoryMoment? FindOverload() =>
         run.Health?.Overloads is [var largest, ..] ? Find(largest.During.From) : null;
 
+    /// <summary>The moment at which a height was sealed.</summary>
     private StoryMoment? FindSeal(ulong? block) =>
         Find(timeline.Sealed.Steps.Where(step => step.Value >= (long?)block)
             .Select(step => (SimTime?)StepSeries.Time(step.At)).FirstOrDefault());
 
+    /// <summary>The first error of a node that crashed repeatedly.</summary>
     private StoryMoment? FindCrash() => FindAtNode(timeline.Events.Where(entry =>
         entry.Kind is Diverged or ChunkCrashed or ExecutionFork or BeaconKeyMissing or NotInSnapshot
             or UnsupportedVersion or OutsideVersionRange or RefusedToStart

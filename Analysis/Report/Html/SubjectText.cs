@@ -4,18 +4,16 @@ using static FlowSim.Analysis.Report.ContrastText;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The sentences around the key numbers of a set that the reader chose, such as the candidate of
-/// <c>watch</c>. They come from the comparisons on its cards, so both say the same.</summary>
+/// <summary>The headline and drawbacks beside the cards of a set that the reader chose, such as the one that is edited in <c>watch</c>. They come from the comparisons on those cards, so both say the same.</summary>
 internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawbacks)
 {
-    /// <summary>The sentences; null if the report's conclusion is already about the set on the cards.</summary>
-    /// <param name="leader">The set that the conclusion speaks well of; null for none.</param>
+    /// <summary>Writes the sentences; null if the report's conclusion is already about the set on the cards, as it always is with two sets.</summary>
+    /// <param name="leader">The set that the conclusion favours; null for none.</param>
     public static SubjectText? Of(ScenarioResult result, StudyComparison comparison, Overview overview, string? leader)
     {
         Contrast[] shown = [.. overview.Numbers.Select(number => number.Contrast).OfType<Contrast>()
             .OrderByDescending(contrast => result.RankingMetrics.Contains(contrast.Metric))];
-        if (result.Sets.Count <= 2 || shown is not [var first, ..]
-            || first.Set == leader) return null;
+        if (result.Sets.Count <= 2 || shown is not [var first, ..] || first.Set == leader) return null;
         ArmLabels labels = new(result);
         ScenarioResult labelled = labels.Labelled();
         Contrast[] contrasts = [.. shown
@@ -48,10 +46,8 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
 
         Contrast first = shown[0];
         string metric = result.Labelled(first.Metric).DisplayName + MetricFormatter.Under(first, result);
-        return first switch
-        {
-            { IsEqual: true } => $"{name} is {Word(first)} to {first.Reference} in {metric}.",
-            _ => $"{name} vs {first.Reference} in {metric}: {Word(first)}.",
-        };
+        return first.IsEqual
+            ? $"{name} is {Word(first)} to {first.Reference} in {metric}."
+            : $"{name} vs {first.Reference} in {metric}: {Word(first)}.";
     }
 }

@@ -3,15 +3,14 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>A metric against a sweep's first factor, with a panel for each condition and <see cref="StudyArm.Panel"/>.
-/// </summary>
-/// <param name="arms">The points, in the order of the first factor.</param>
+/// <summary>Charts a metric against a sweep's first factor. Each set or strategy is a line, and each condition and combination of the other factors is a panel.</summary>
+/// <param name="arms">The points, in the order of the first factor. A set of a plain sweep is made an arm too.</param>
 internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 {
-    /// <summary>With more panels under one condition, a chart keeps the first ones and that of the lowest
-    /// value.</summary>
+    /// <summary>With more panels under one condition, a chart keeps the first ones and that of the best cell.</summary>
     private const int MaxPanels = 24;
 
+    /// <summary>The names of the lines.</summary>
     private readonly string[] series = [.. arms.Select(arm => arm.Series).Distinct()];
 
     private readonly ILookup<(string, string), BoundResult> limits = result.Bounds
@@ -72,15 +71,16 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
             metric.FacetOf) with
         { IsZeroByConstruction = metric.IsAlwaysZero };
 
-    /// <param name="rowOf">Gives the value of a series' set under a condition.</param>
-    /// <param name="facetOf">Gives a condition's rows their axis.</param>
+    /// <summary>Assembles a chart from two functions, so that it serves both metrics and other quantities.</summary>
+    /// <param name="rowOf">Gives a point's value, from its line's index, its set and the condition.</param>
+    /// <param name="facetOf">Makes a panel, with its axis, of a condition's rows.</param>
     private Curves Chart(string name, string summary, IEnumerable<string> conditions,
         Func<int, string, string, ChartRow> rowOf, Func<string, IEnumerable<ChartRow>, Facet> facetOf)
     {
         string factor = MetricFormatter.InLowerCase(arms[0].Factors[0].Label);
         var panels = arms.GroupBy(arm => arm.Panel).ToArray();
-        var drawn = panels.Intersect(panels.OrderBy(panel => !panel.Any(arm => arm.Set == result.Lowest?.Cell.Set))
-            .Take(result.IsArmStudy ? panels.Length : MaxPanels)).ToArray();
+        var bestFirst = panels.OrderByDescending(panel => panel.Any(arm => arm.Set == result.Lowest?.Cell.Set));
+        var drawn = panels.Intersect(bestFirst.Take(result.IsArmStudy ? panels.Length : MaxPanels)).ToArray();
         string part = drawn.Length < panels.Length
             ? FormattableString.Invariant($"; {drawn.Length} of {panels.Length} panels")
             : "";
@@ -109,19 +109,15 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         Facet facet = facetOf(condition, points.GroupBy(point => point.Arm.Factors[0].Text)
             .Select(level => new ChartRow(level.Key, "", [.. level.SelectMany(entry => entry.Row.Marks)])));
         string[] names = [facet.Title, SweepLabels.Named(panel[0].Factors.Skip(1))];
-        return facet with
-        {
-            Title = string.Join(", ", names.Where(name => name.Length > 0)),
-            Notes = [.. points
-                .SelectMany(
-                    point => Remarks(point.Arm, point.Row).Concat(LimitVerdicts(point.Arm.Set, condition, facet)),
-                    (point, text) => (point.Arm, Text: text))
-                .GroupBy(entry => entry.Text, entry => entry.Arm)
-                .Select(same => $"{same.Key}: {string.Join("; ", NamesOf(same, panel))}")],
-        };
+        IEnumerable<string> notes =
+            from point in points
+            from remark in Remarks(point.Arm, point.Row).Concat(LimitVerdicts(point.Arm.Set, condition, facet))
+            group point.Arm by remark into same
+            select $"{same.Key}: {string.Join("; ", NamesOf(same, panel))}";
+        return facet with { Title = string.Join(", ", names.Where(name => name.Length > 0)), Notes = [.. notes] };
     }
 
-    /// <summary>What a mark, or its absence, cannot show.</summary>
+    /// <summary>The remarks on a point that its mark cannot show, such as why it has none.</summary>
     private IEnumerable<string> Remarks(StudyArm arm, ChartRow row)
     {
         if (row.Marks is []) yield return ChartRow.Joined(row.Caption, row.Problems);

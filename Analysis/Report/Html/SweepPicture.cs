@@ -11,8 +11,8 @@ namespace FlowSim.Analysis.Report.Html;
 /// factor.</summary>
 internal static class SweepPicture
 {
-    /// <summary>Null unless some factor is a number, and something that was measured can be drawn.</summary>
-    /// <param name="curves">Those of the deciding metrics, and of the others that the report has.</param>
+    /// <summary>The chart of the limit that decides, or else of the named metric, or else of what happened. Null unless some factor is a number, and something that was measured can be drawn.</summary>
+    /// <param name="curves">The charts of the primary metrics, and of the others that the report has.</param>
     public static Chart? Choose(ScenarioResult result, StudyComparison? comparison, Curves[] curves)
     {
         if (curves is [] || !result.Levels.Any(entry => entry.Level.IsNumber)) return null;
@@ -32,8 +32,7 @@ internal static class SweepPicture
         return OfOutcomes(result, ofMetric) ?? ofMetric;
     }
 
-    /// <summary>The facts that the Answer opens with. If nothing differs, the flat curve of the wait shows that.
-    /// </summary>
+    /// <summary>Charts the facts that the Answer opens with: their share of runs for a finding, and otherwise their size. If no fact differs between the sets, it charts a common latency, whose flat curve shows that.</summary>
     private static Curves? OfOutcomes(ScenarioResult result, Curves? ofMetric)
     {
         if (CurveLine.NumericFactor(result) is null || result.AsksVerdict) return null;
@@ -45,12 +44,17 @@ internal static class SweepPicture
         if (first.Finding is not null || first.Size is null) return DrawRuns(result, facts);
         bool isOfStalls = first.Rank is OutcomeRank.Stall;
         string title = isOfStalls ? "Longest stall or pause over 10 s, in the worst run" : Capitalized(first.Topic);
-        double scale = first.Size.Notation.Unit is "%" ? 100 : 1;
-        string axis = isOfStalls ? "stall or pause (s)" : scale > 1 ? "%" : "s";
-        return SweepCurves.Build(result, title, axis, sample =>
-            facts.Where(fact => fact.Scope == sample.Scope).MaxBy(fact => fact.Size!.Value)?.Size is { } size
-                ? MarkOf(size) with { Value = scale * size.Value }
-                : isOfStalls && IsKnown(sample, StageStalls.CanShow) ? new Mark(0, 0, SymptomText.None) : null);
+        bool isPercent = first.Size.Notation.Unit is "%";
+        string unit = isPercent ? "%" : "s";
+        return SweepCurves.Build(result, title, isOfStalls ? "stall or pause (s)" : unit, MarkOfSample);
+
+        Mark? MarkOfSample(ScopedRuns sample)
+        {
+            if (facts.Where(fact => fact.Scope == sample.Scope).MaxBy(fact => fact.Size!.Value)?.Size is { } size)
+                return MarkOf(size) with { Value = (isPercent ? 100 : 1) * size.Value };
+            bool hadNoStall = isOfStalls && IsKnown(sample, StageStalls.CanShow);
+            return hadNoStall ? new Mark(Series: 0, Value: 0, SymptomText.None) : null;
+        }
     }
 
     private static Curves? DrawRuns(ScenarioResult result, Fact[] facts) =>
@@ -58,7 +62,7 @@ internal static class SweepPicture
         {
             RunCount? count = Array.Find(facts, fact => fact.Scope == sample.Scope)?.Count;
             if (count is null && !IsKnown(sample, run => facts[0].Finding?.Rule.CanShow(run) is true)) return null;
-            count ??= new(0, sample.Runs.Count, null);
+            count ??= new(Runs: 0, sample.Runs.Count, Example: null);
             return new Mark(0, 100 * count.Share, Invariant($"{count.Runs} of {count.OfRuns} runs"));
         });
 
