@@ -4,7 +4,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim;
 
-/// <summary>Passes each notice of a run to all that read it: the digest, the stop conditions, the simulated operators and the probes. Also says when the run ends.</summary>
+/// <summary>Passes each notice of a run to all that read it: the digest, the stop conditions, the simulated operators
+/// and the probes. Also says when the run ends.</summary>
 internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, DigestListener? digestListener)
 {
     /// <summary>Views between two checkpoints of the digest.</summary>
@@ -87,7 +88,8 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
         foreach (IProbe probe in probes) probe.On(entry);
     }
 
-    /// <summary>Passes the events of message deliveries to the network probes; null without any, to avoid the cost.</summary>
+    /// <summary>Passes the events of message deliveries to the network probes; null without any, to avoid the
+    /// cost.</summary>
     public DeliveryListener? Passages => networkProbes.Length == 0 ? null : Report;
 
     public void Conclude(SimTime at)

@@ -4,10 +4,12 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Finds which of the scenario's faults may explain a stall, because they disturb the nodes for which the stalled stage waits.</summary>
+/// <summary>Finds which of the scenario's faults may explain a stall, because they disturb the nodes for which the
+/// stalled stage waits.</summary>
 internal static class ActiveFaults
 {
-    /// <summary>The kinds of fault that slow the given nodes, or affect their links to nodes of the peer roles.</summary>
+    /// <summary>The kinds of fault that slow the given nodes, or affect their links to nodes of the peer
+    /// roles.</summary>
     public static FaultKinds Around(RunSpec spec, SimTime at, int[] nodes, params Role[] peers)
     {
         FaultKinds found = FaultKinds.None;
@@ -35,7 +37,8 @@ internal static class ActiveFaults
             && IsRecent(during, sample.At) && !IsRecent(during, now);
     }
 
-    /// <summary>A fault that has just ended counts too, as a short one can begin a stall and end before the first sample.</summary>
+    /// <summary>A fault that has just ended counts too, as a short one can begin a stall and end before the first
+    /// sample.</summary>
     private static bool IsRecent(Window during, SimTime at) =>
         during.From <= at && at - during.Until < StallTracker.Onset;
 

@@ -3,14 +3,18 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Finds why, at one moment of a sealing stall, the leaders lack the approvals of an execution result that a finalized block includes. Either verifiers have not approved a chunk, or the leaders have lost their approvals.</summary>
+/// <summary>Finds why, at one moment of a sealing stall, the leaders lack the approvals of an execution result that a
+/// finalized block includes. Either verifiers have not approved a chunk, or the leaders have lost their
+/// approvals.</summary>
 /// <param name="executors">The nodes whose receipts for the result count.</param>
 /// <param name="leaders">The consensus nodes that could have sealed it.</param>
 /// <param name="required">The approvals that a chunk needs.</param>
 internal sealed class ApprovalBlockers(RunSpec spec, NodeConditions nodes, UnsealedWork work, WorkerConditions workers,
     ExecutionResult result, int[] executors, int[] leaders, int required, SimTime at)
 {
-    /// <summary>Why too few verifiers have approved a chunk; null if enough have. The causes are tried in order: a verifier rejected it, too many are unavailable, no executor serves its data, or they are still at work.</summary>
+    /// <summary>Why too few verifiers have approved a chunk; null if enough have. The causes are tried in order: a
+    /// verifier rejected it, too many are unavailable, no executor serves its data, or they are still at
+    /// work.</summary>
     /// <param name="including">The height of the block that includes the result, and so assigns the chunk.</param>
     public Blocker? Unverified(int chunk, NodeId[] verifiers, Height including)
     {
@@ -41,7 +45,8 @@ internal sealed class ApprovalBlockers(RunSpec spec, NodeConditions nodes, Unsea
         NodeStallState? Hindrance(int node) => workers.Absence(node, at) ?? workers.Lag(node, result.Height, including);
     }
 
-    /// <summary>The blocker if every leader lacks approvals that were sent, and has to request them again; otherwise null.</summary>
+    /// <summary>The blocker if every leader lacks approvals that were sent, and has to request them again; otherwise
+    /// null.</summary>
     public Blocker? Lost()
     {
         if (!leaders.All(LacksApprovals)) return null;
@@ -55,12 +60,14 @@ internal sealed class ApprovalBlockers(RunSpec spec, NodeConditions nodes, Unsea
         Approvals(chunk.Index).Where(entry => Holds(leader, entry))
             .DistinctBy(entry => entry.Node).Count() < required);
 
-    /// <summary>Whether a verifier's approval is available: the verifier can send it again, or a leader holds it.</summary>
+    /// <summary>Whether a verifier's approval is available: the verifier can send it again, or a leader holds
+    /// it.</summary>
     private bool HasApproved(int node, int chunk) =>
         (StatusOf(node, chunk) is ChunkStatus.Approved && workers.Absence(node, at) is null)
         || Approvals(chunk).Any(entry => entry.Node == node && leaders.Any(leader => Holds(leader, entry)));
 
-    /// <summary>Whether a leader received an approval and has not restarted since. Verifiers publish it once, and consensus nodes keep it only in memory.</summary>
+    /// <summary>Whether a leader received an approval and has not restarted since. Verifiers publish it once, and
+    /// consensus nodes keep it only in memory.</summary>
     private bool Holds(int leader, Work approval) =>
         nodes.StartOf(leader) <= approval.At && !nodes.AreCut(leader, approval.Node, approval.At);
 

@@ -2,7 +2,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>How many approvals each consensus node requires to seal the results that a finalized block includes. Nodes can differ in that, and operators can change it with <c>set-config</c>.</summary>
+/// <summary>How many approvals each consensus node requires to seal the results that a finalized block includes. Nodes
+/// can differ in that, and operators can change it with <c>set-config</c>.</summary>
 /// <remarks>A node fixes the number when the block's child arrives, which also finalizes the block's parent.</remarks>
 internal sealed class ApprovalNeeds(RunSpec spec)
 {
@@ -34,7 +35,8 @@ internal sealed class ApprovalNeeds(RunSpec spec)
         return nodes.Select(node => settings.ApprovalsAt(node, FixedAt(including))).DefaultIfEmpty(usual).Min();
     }
 
-    /// <summary>Whether a node requires approvals for a block's results, but was later set to require none, which made it drop them.</summary>
+    /// <summary>Whether a node requires approvals for a block's results, but was later set to require none, which made
+    /// it drop them.</summary>
     public bool HasDropped(int node, Block including) => settings.ApprovalsAt(node, FixedAt(including)) > 0
         && settings.MinApprovalsSince(node, FixedAt(including)) == 0;
 

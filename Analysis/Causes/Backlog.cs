@@ -15,7 +15,10 @@ internal readonly record struct Throughput(double Work, double Seconds)
 internal sealed record BacklogGrowth(Overload Overload, SimTime? LargeAt);
 
 /// <summary>Finds the periods in which one stage's backlog grows while the stage works at its limit.</summary>
-/// <remarks>A stage reports its progress in steps, either one per block (<see cref="AddItem"/>) or as counts of items (<see cref="AddCounts"/>). The backlog's level is then a waiting time or a number of items. Only a step at the limit raises the level, but any step can lower it. So a stall, in which the stage does no work, builds no backlog here. A period ends when the level is back at 0, and is judged by the sums up to its peak.</remarks>
+/// <remarks>A stage reports its progress in steps, either one per block (<see cref="AddItem"/>) or as counts of items
+/// (<see cref="AddCounts"/>). The backlog's level is then a waiting time or a number of items. Only a step at the limit
+/// raises the level, but any step can lower it. So a stall, in which the stage does no work, builds no backlog here. A
+/// period ends when the level is back at 0, and is judged by the sums up to its peak.</remarks>
 internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
 {
     /// <summary>A longer time without a step at the limit empties a counted backlog, as its items can expire.</summary>
@@ -150,7 +153,8 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
         return peak.Done.Work / forWork * freeShare;
     }
 
-    /// <summary>Whether the backlog grew over many steps. If one step adds most of it, that was a pause and shows no rate.</summary>
+    /// <summary>Whether the backlog grew over many steps. If one step adds most of it, that was a pause and shows no
+    /// rate.</summary>
     private bool IsGradual => peak.Steps >= MinSteps && 2 * peak.LargestGrowth <= peak.Level;
 
     private double PeakSeconds => peak.Level / (IsCounted ? peak.Done.Rate : 1);

@@ -6,7 +6,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Tracks which consensus nodes have their share of an epoch's random beacon key, and records those that lack it. A node lacks it if it missed the DKG, lost its disk, or did not carry its key into a recovery epoch.</summary>
+/// <summary>Tracks which consensus nodes have their share of an epoch's random beacon key, and records those that lack
+/// it. A node lacks it if it missed the DKG, lost its disk, or did not carry its key into a recovery epoch.</summary>
 internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder recorder)
 {
     private readonly NodeFault[] losses =

@@ -6,7 +6,9 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Derives a run's disruptions and their causes from its trace. It has no metrics.</summary>
-/// <remarks>It passes each notice to helpers that track the nodes and the work in progress. A <see cref="StallTracker"/> per stage notices when that stage stops advancing, and then asks for its blocker at intervals (samples). Unlike the simulated operators' diagnosis, this sees every node, and no node sees it.</remarks>
+/// <remarks>It passes each notice to helpers that track the nodes and the work in progress. A
+/// <see cref="StallTracker"/> per stage notices when that stage stops advancing, and then asks for its blocker at
+/// intervals (samples). Unlike the simulated operators' diagnosis, this sees every node, and no node sees it.</remarks>
 internal sealed class CauseObserver : IMeter, IStageProbe
 {
     public static readonly MeterKind Kind = new([], (spec, _) => new CauseObserver(spec))
@@ -17,7 +19,8 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     /// <summary>A record keeps this many disruptions of each kind: the unresolved ones, then the longest.</summary>
     private const int MaxKept = 8;
 
-    /// <summary>A record keeps up to this many if they last 30 s, so that each stall that it reports has a cause.</summary>
+    /// <summary>A record keeps up to this many if they last 30 s, so that each stall that it reports has a
+    /// cause.</summary>
     public const int MaxOutages = 16;
 
     private readonly List<Disruption> found = [], unexecuted = [];

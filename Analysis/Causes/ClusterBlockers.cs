@@ -82,7 +82,8 @@ internal sealed class ClusterBlockers : ConsensusBlockers
 
     public override NodeStallState? Absence(int node, SimTime at) => main.Absence(node, at);
 
-    /// <summary>Why a member lacks blocks: it is behind on the main chain, or on the cluster's. It may not fetch a dropped block for minutes, so this has no time limit.</summary>
+    /// <summary>Why a member lacks blocks: it is behind on the main chain, or on the cluster's. It may not fetch a
+    /// dropped block for minutes, so this has no time limit.</summary>
     protected override NodeStallState? Lag(int node, SimTime at)
     {
         if (!main.HasFinalized(node, begin)) return NodeStallState.CatchingUp;

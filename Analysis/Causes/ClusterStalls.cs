@@ -3,7 +3,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records the stalls of the current epoch's clusters. Each cluster has a <see cref="StallTracker"/>, which samples its blocker while it finalizes nothing. Periods in which too many members are absent are left to <see cref="CollectionBlockers"/>, which knows their exact times.</summary>
+/// <summary>Records the stalls of the current epoch's clusters. Each cluster has a <see cref="StallTracker"/>, which
+/// samples its blocker while it finalizes nothing. Periods in which too many members are absent are left to
+/// <see cref="CollectionBlockers"/>, which knows their exact times.</summary>
 internal sealed class ClusterStalls
 {
     private readonly RunSpec spec;

@@ -8,7 +8,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records the periods in which transactions cannot reach blocks: access nodes are unavailable, every transaction is refused, or a cluster lacks its quorum or is cut off. Availability is sampled whenever it may have changed, so the times are exact.</summary>
+/// <summary>Records the periods in which transactions cannot reach blocks: access nodes are unavailable, every
+/// transaction is refused, or a cluster lacks its quorum or is cut off. Availability is sampled whenever it may have
+/// changed, so the times are exact.</summary>
 internal sealed class CollectionBlockers(
     RunSpec spec, NodeConditions nodes, FinalityBlockers chain, List<Disruption> found)
 {
@@ -146,7 +148,8 @@ internal sealed class CollectionBlockers(
     private Disruption Begun(StalledStage stage, SimTime at, Blocker blocker) =>
         new(stage, new Outage(at, null), chain.View.Value, blocker, default);
 
-    /// <summary>Ends or begins a disruption. One continues while its cause is the same and, if only some access nodes are unavailable, while one of those still is.</summary>
+    /// <summary>Ends or begins a disruption. One continues while its cause is the same and, if only some access nodes
+    /// are unavailable, while one of those still is.</summary>
     private void Set(int key, StalledStage stage, SimTime at, Blocker? blocker)
     {
         if (open.TryGetValue(key, out Disruption? before) && (before.Obstacle.Cause != blocker?.Cause
@@ -159,7 +162,8 @@ internal sealed class CollectionBlockers(
         if (blocker is not null) open.TryAdd(key, Begun(stage, at, blocker));
     }
 
-    /// <summary>Ends the period of refusals. It is recorded only if the refusals span some time: one before a long gap in the load shows nothing.</summary>
+    /// <summary>Ends the period of refusals. It is recorded only if the refusals span some time: one before a long gap
+    /// in the load shows nothing.</summary>
     private void EndRefusals(SimTime at, SimTime? until)
     {
         if (lastRefusal - refusals!.During.From > StageProgress.Tolerance) Add(refusals, at, until);

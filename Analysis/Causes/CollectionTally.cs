@@ -2,7 +2,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Counts a cluster's proposed blocks over some period, and those whose collection reached a limit and so left transactions waiting.</summary>
+/// <summary>Counts a cluster's proposed blocks over some period, and those whose collection reached a limit and so left
+/// transactions waiting.</summary>
 internal struct CollectionTally
 {
     private int limited;

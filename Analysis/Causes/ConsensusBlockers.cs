@@ -5,7 +5,9 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Finds what keeps a committee from finalizing its next block, on the main chain or in a cluster.</summary>
-/// <remarks>It collects evidence since the last finalization. A subclass first asks whether a quorum receives and accepts proposals (<see cref="OfProposals"/>), and then why views fail all the same (<see cref="OfViews"/>).</remarks>
+/// <remarks>It collects evidence since the last finalization. A subclass first asks whether a quorum receives and
+/// accepts proposals (<see cref="OfProposals"/>), and then why views fail all the same
+/// (<see cref="OfViews"/>).</remarks>
 /// <param name="timeout">The current view's timeout; initially that of the first view.</param>
 internal abstract class ConsensusBlockers(
     RunSpec spec, NodeConditions nodes, ShortTimeouts shortTimeouts, View first, SimDuration timeout)
@@ -106,7 +108,9 @@ internal abstract class ConsensusBlockers(
         return OfLeaders(at, unready) ?? failing;
     }
 
-    /// <summary>A blocker that names some members. If those that lack blocks only cannot read their format, that becomes the cause. In a cluster, this includes members that reject proposals, as they do not know the reference blocks.</summary>
+    /// <summary>A blocker that names some members. If those that lack blocks only cannot read their format, that
+    /// becomes the cause. In a cluster, this includes members that reject proposals, as they do not know the reference
+    /// blocks.</summary>
     private Blocker OfMembers(StallCause cause, SortedDictionary<int, NodeStallState> involved, SimTime at)
     {
         int[] lagging = [.. involved.Where(pair => LacksBlocks(pair.Value)).Select(pair => pair.Key)];
@@ -129,7 +133,8 @@ internal abstract class ConsensusBlockers(
             : null;
     }
 
-    /// <summary>The blocker if the view waits for an unavailable leader; otherwise null. A view needs its own leader, who proposes, and the next one, who collects the votes.</summary>
+    /// <summary>The blocker if the view waits for an unavailable leader; otherwise null. A view needs its own leader,
+    /// who proposes, and the next one, who collects the votes.</summary>
     private Blocker? OfLeaders(SimTime at, SortedDictionary<int, NodeStallState> missing)
     {
         foreach (View view in (View[])[View, View.Next])

@@ -6,7 +6,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records the periods in epoch fallback mode, each with its cause: an invalid service event, a failing system transaction, or a next epoch that was not committed in time.</summary>
+/// <summary>Records the periods in epoch fallback mode, each with its cause: an invalid service event, a failing system
+/// transaction, or a next epoch that was not committed in time.</summary>
 internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Disruption> found)
 {
     /// <summary>The nodes that got a share in an epoch's DKG.</summary>

@@ -5,7 +5,8 @@ namespace FlowSim.Analysis.Causes;
 /// <summary>Records the periods in which execution works, but falls ever further behind finalization.</summary>
 internal sealed class ExecutionBacklog(FinalityBlockers chain, List<Disruption> found)
 {
-    /// <summary>The backlog must grow, with execution advancing, in this many checks in a row. A mere stall does so in at most two.</summary>
+    /// <summary>The backlog must grow, with execution advancing, in this many checks in a row. A mere stall does so in
+    /// at most two.</summary>
     private const int Checks = 3;
 
     /// <summary>The time between checks. It is a convention: long enough that a few slow blocks are no growth.
@@ -43,7 +44,8 @@ internal sealed class ExecutionBacklog(FinalityBlockers chain, List<Disruption> 
     {
         if (checks >= Checks && growing is { During.From: var from })
         {
-            // Drop the short sealing stalls in this period that have no other cause: they are the gaps between slow blocks.
+            // Drop the short sealing stalls in this period that have no other cause: they are the gaps between slow
+            // blocks.
             found.RemoveAll(disruption => disruption is { Stage: StalledStage.Sealing, During.Until: { } end }
                 && end > from
                 && (disruption.Obstacle.Cause is StallCause.SlowExecution

@@ -8,7 +8,9 @@ namespace FlowSim.Analysis.Causes;
 internal sealed class ExecutionBlockers(
     RunSpec spec, NodeConditions nodes, UnsealedWork work, WorkerConditions workers, FinalityBlockers chain)
 {
-    /// <summary>The first cause that keeps more nodes from the result than a seal can spare. Differing results, unavailable nodes and missing collections are tried before mere delays, as a node that is only slow would meet them too.</summary>
+    /// <summary>The first cause that keeps more nodes from the result than a seal can spare. Differing results,
+    /// unavailable nodes and missing collections are tried before mere delays, as a node that is only slow would meet
+    /// them too.</summary>
     /// <param name="agreeing">The executors of the result that has the most.</param>
     public Blocker At(SimTime at, Block block, int[] agreeing)
     {

@@ -43,7 +43,8 @@ internal sealed class FinalityBlockers(
         }
     }
 
-    /// <summary>What keeps the committee from finalizing. It tries a missing epoch, an execution fork, the quorum, the random beacon, and last the views themselves.</summary>
+    /// <summary>What keeps the committee from finalizing. It tries a missing epoch, an execution fork, the quorum, the
+    /// random beacon, and last the views themselves.</summary>
     /// <param name="fork">The unresolved execution fork; null for none.</param>
     public Blocker At(SimTime at, Blocker? fork)
     {
@@ -59,7 +60,8 @@ internal sealed class FinalityBlockers(
 
     public bool HasFinalized(int node, Height height) => recorder.HasFinalized(node, height);
 
-    /// <summary>Whether a restarted node is still catching up. It can neither propose nor vote until it has fetched the blocks that it missed.</summary>
+    /// <summary>Whether a restarted node is still catching up. It can neither propose nor vote until it has fetched the
+    /// blocks that it missed.</summary>
     protected override NodeStallState? Lag(int node, SimTime at) =>
         restarts.TryGetValue(node, out Height missed) && !HasFinalized(node, missed) ? NodeStallState.CatchingUp : null;
 
@@ -72,7 +74,8 @@ internal sealed class FinalityBlockers(
     protected override Blocker CreateBlocker(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, Final.Height.Next.Value, Nodes.Named(involved));
 
-    /// <summary>Whether members exited on an execution fork, and the committee would have its quorum with them. A fork stops finalization before the quorum is lost, because each leader exits instead of proposing.</summary>
+    /// <summary>Whether members exited on an execution fork, and the committee would have its quorum with them. A fork
+    /// stops finalization before the quorum is lost, because each leader exits instead of proposing.</summary>
     private bool IsStoppedByFork(Committee committee, SimTime at)
     {
         var missing = Nodes.Missing(committee, at, node => Absence(node, at));

@@ -15,10 +15,12 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
     /// had a guarantee; null for none.</summary>
     private SimTime? waitingSince, excludedSince;
 
-    /// <summary>The faults that were active at submissions after a long wait. One lost transaction at a low load shows no stall, so the first submissions do not count.</summary>
+    /// <summary>The faults that were active at submissions after a long wait. One lost transaction at a low load shows
+    /// no stall, so the first submissions do not count.</summary>
     private FaultKinds faults;
 
-    /// <summary>The blocker if, at such a submission, collection nodes and their peers could not read each other's messages; otherwise null.</summary>
+    /// <summary>The blocker if, at such a submission, collection nodes and their peers could not read each other's
+    /// messages; otherwise null.</summary>
     private Blocker? format;
 
     private int[] AccessNodes => field ??= NodesOf(Role.Access);
@@ -38,7 +40,8 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
             is { Cause: StallCause.MessageFormat } unreadable) format = unreadable;
     }
 
-    /// <summary>Ends the wait for a collection node to take a transaction, and records it if a fault explains it.</summary>
+    /// <summary>Ends the wait for a collection node to take a transaction, and records it if a fault explains
+    /// it.</summary>
     /// <param name="until">Null if the run ends.</param>
     public void Forwarded(SimTime at, SimTime? until)
     {
@@ -50,7 +53,8 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
         (waitingSince, faults) = (null, FaultKinds.None);
     }
 
-    /// <summary>Ends the wait for a guarantee in a finalized block, and records it if a message format explains it.</summary>
+    /// <summary>Ends the wait for a guarantee in a finalized block, and records it if a message format explains
+    /// it.</summary>
     /// <param name="until">Null if the run ends.</param>
     public void Included(SimTime at, SimTime? until)
     {

@@ -6,7 +6,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Tracks which nodes are unavailable, and why: offline, exited, paused or cut off by a partition. The classes that find the causes of stalls ask it about nodes by their index.</summary>
+/// <summary>Tracks which nodes are unavailable, and why: offline, exited, paused or cut off by a partition. The classes
+/// that find the causes of stalls ask it about nodes by their index.</summary>
 internal sealed class NodeConditions(RunSpec spec)
 {
     private readonly SimTime[] starts = new SimTime[spec.Nodes.Count];
@@ -29,7 +30,8 @@ internal sealed class NodeConditions(RunSpec spec)
         {
             case Notice.Started:
                 (isUp[node], starts[node]) = (true, at);
-                // A node that exited on an early epoch recovery keeps that block on disk, so each later process exits too, without a notice.
+                // A node that exited on an early epoch recovery keeps that block on disk, so each later process exits
+                // too, without a notice.
                 if (reasons[node] is not NodeStallState.SawEarlyRecovery) reasons[node] = null;
                 break;
             case Notice.Sporked:
@@ -64,7 +66,8 @@ internal sealed class NodeConditions(RunSpec spec)
             ? NodeStallState.CutOff
             : null);
 
-    /// <summary>The members that are absent, or cut off from the committee's heaviest connected group, with the reasons.</summary>
+    /// <summary>The members that are absent, or cut off from the committee's heaviest connected group, with the
+    /// reasons.</summary>
     /// <param name="absence">Why a member does not vote; null if it does.</param>
     public SortedDictionary<int, NodeStallState> Missing(Committee committee,
         SimTime at, Func<int, NodeStallState?> absence)

@@ -3,8 +3,10 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Finds overloads: it tells each stage's <see cref="Backlog"/> what arrives and leaves, and whether the stage is at its limit.</summary>
-/// <remarks>Collection, inclusion and receipts report counts at each finalized block. Execution and verification report block by block, for which it follows each block from its finalization to its seal.</remarks>
+/// <summary>Finds overloads: it tells each stage's <see cref="Backlog"/> what arrives and leaves, and whether the stage
+/// is at its limit.</summary>
+/// <remarks>Collection, inclusion and receipts report counts at each finalized block. Execution and verification report
+/// block by block, for which it follows each block from its finalization to its seal.</remarks>
 internal sealed class OverloadWatch(RunSpec spec, Sealing.SealingSpec limits) : IStageProbe
 {
     /// <summary>A chunk that is taken up this long after its result's finalization has waited for a worker.</summary>
@@ -22,7 +24,8 @@ internal sealed class OverloadWatch(RunSpec spec, Sealing.SealingSpec limits) : 
 
     private readonly Dictionary<ulong, UnsealedBlock> unsealed = [];
 
-    /// <summary>When each node began to execute a block. It is kept by the parity of the height, as a node begins the next block before it reports the last.</summary>
+    /// <summary>When each node began to execute a block. It is kept by the parity of the height, as a node begins the
+    /// next block before it reports the last.</summary>
     private readonly SimTime[,] executingSince = new SimTime[spec.Nodes.Count, 2];
 
     /// <summary>The chunks that had to wait for a worker, and now hold one.</summary>

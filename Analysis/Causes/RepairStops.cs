@@ -2,7 +2,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Finds stalls that operators cause themselves: a step of their recovery runbook stops a working node, and a stage then stalls for lack of that node.</summary>
+/// <summary>Finds stalls that operators cause themselves: a step of their recovery runbook stops a working node, and a
+/// stage then stalls for lack of that node.</summary>
 internal sealed class RepairStops
 {
     /// <summary>How long a stage may still advance on the work that a stopped node has done.</summary>
@@ -13,7 +14,8 @@ internal sealed class RepairStops
     /// <summary>Records that a step of the runbook stops a working node.</summary>
     public void Add(string node, SimTime at) => stops.Add((node, at));
 
-    /// <summary>Returns the blocker, with the repair as its cause if it lacks a node that the repair stopped when the stall began.</summary>
+    /// <summary>Returns the blocker, with the repair as its cause if it lacks a node that the repair stopped when the
+    /// stall began.</summary>
     /// <param name="since">When the stage last advanced.</param>
     public Blocker Attributed(Blocker blocker, SimTime since)
     {

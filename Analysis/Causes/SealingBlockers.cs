@@ -5,7 +5,9 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Finds why the lowest unsealed block is not sealed.</summary>
-/// <remarks>An execution fork or an overdue drain explains everything. Otherwise the block's results are followed as far as they got: execution, the receipts' inclusion in a block, the approval of each chunk, and the seal. In a drain, execution nodes wait at an upgrade's height while the verification nodes upgrade.</remarks>
+/// <remarks>An execution fork or an overdue drain explains everything. Otherwise the block's results are followed as
+/// far as they got: execution, the receipts' inclusion in a block, the approval of each chunk, and the seal. In a
+/// drain, execution nodes wait at an upgrade's height while the verification nodes upgrade.</remarks>
 internal sealed class SealingBlockers(
     RunSpec spec, NodeConditions nodes, UnsealedWork work, WorkerConditions workers, FinalityBlockers chain)
 {
@@ -108,7 +110,8 @@ internal sealed class SealingBlockers(
         return Array.Find(executed, blocker => blocker.Cause.Has(CauseTrait.Residual)) ?? executed[0];
     }
 
-    /// <summary>The results that a node still has and that can be sealed, with the nodes whose receipts count.</summary>
+    /// <summary>The results that a node still has and that can be sealed, with the nodes whose receipts
+    /// count.</summary>
     /// <remarks>A receipt in a block counts permanently. Any other needs a node that can send it again.</remarks>
     private IEnumerable<(ExecutionResult Result, int[] Executors)> Candidates(Block block, SimTime at) =>
         from node in workers.Roster.NodesOf(Role.Execution, block.State)
@@ -120,7 +123,8 @@ internal sealed class SealingBlockers(
         let included = work.Executors(result).Where(node => work.Including(result, node) is not null)
         select (result, available.Union(included).ToArray());
 
-    /// <summary>What keeps a result with enough executors from its seal: its receipts, its approvals, or the leaders.</summary>
+    /// <summary>What keeps a result with enough executors from its seal: its receipts, its approvals, or the
+    /// leaders.</summary>
     private Blocker AfterExecution(ExecutionResult result, int[] executors, SimTime at)
     {
         Blocker? receipts = MissingReceipts(result, executors, at);
@@ -156,7 +160,8 @@ internal sealed class SealingBlockers(
         return nodes.Formats.Explain(Waiting(StallCause.ReceiptsNotIncluded, []), at, unheard, Role.Consensus);
     }
 
-    /// <summary>The blocker if a live change made all these leaders drop approvals that the result needs; otherwise null.</summary>
+    /// <summary>The blocker if a live change made all these leaders drop approvals that the result needs; otherwise
+    /// null.</summary>
     private Blocker? DroppedApprovals(Block including, int[] leaders)
     {
         if (spec.LiveChanges.Count == 0 || leaders is []) return null;

@@ -23,7 +23,8 @@ internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy
     /// <summary>How long the nodes may take to catch up after a fault or a restart.</summary>
     private static readonly SimDuration Aftermath = SimDuration.FromSeconds(30);
 
-    /// <summary>When faults may delay or drop the messages of an online member. A fault that keeps a node offline counts only by the instant of its return, and not at all if the node never returns.</summary>
+    /// <summary>When faults may delay or drop the messages of an online member. A fault that keeps a node offline
+    /// counts only by the instant of its return, and not at all if the node never returns.</summary>
     private readonly Window[] faults =
     [
         .. spec.LinkFaults.Where(fault => fault.Receivers.Members.ToArray().Any(isMember))

@@ -23,14 +23,16 @@ internal static class StallSamples
     public static SimDuration Total(this IEnumerable<StallSample> samples) =>
         new(samples.Sum(sample => sample.For.Nanoseconds));
 
-    /// <summary>The samples of the cause that lasted longest. A cause that blocked a seal until a repair is chosen even if that repair took longer.</summary>
+    /// <summary>The samples of the cause that lasted longest. A cause that blocked a seal until a repair is chosen even
+    /// if that repair took longer.</summary>
     public static StallSample[] BehindEndedStall(List<StallSample> all)
     {
         StallSample[] unrepaired = Longest(all.Where(sample => sample.Repairs == 0));
         return unrepaired is [var first, ..] && first.Cause.Has(CauseTrait.BlocksSeal) ? unrepaired : Longest(all);
     }
 
-    /// <summary>For a stall that lasts to the end of the run, the samples of the longest cause that has remained since the latest repair that had time to work.</summary>
+    /// <summary>For a stall that lasts to the end of the run, the samples of the longest cause that has remained since
+    /// the latest repair that had time to work.</summary>
     public static StallSample[] BehindOpenStall(List<StallSample> all, NodeConditions nodes, SimTime end)
     {
         foreach (var sinceRepair in all.Where(sample => !IsCausedByRepair(sample))
@@ -60,11 +62,13 @@ internal static class StallSamples
     public static bool IsCausedByRepair(StallSample sample) => sample.Repairs > 0
         && sample.Cause is not StallCause.Repair && sample.Blocker.Nodes.Any(node => node.IsRestarting);
 
-    /// <summary>The samples of the cause that lasted longest, not counting a drain's planned window. A short residual cause ranks last.</summary>
+    /// <summary>The samples of the cause that lasted longest, not counting a drain's planned window. A short residual
+    /// cause ranks last.</summary>
     private static StallSample[] Longest(IEnumerable<StallSample> samples) => samples.GroupBy(sample => sample.Cause)
         .OrderBy(IsShortResidual).ThenByDescending(UnplannedDuration).FirstOrDefault()?.ToArray() ?? [];
 
-    /// <summary>Whether a cause only says where the chain waits, and is so brief that the network was merely recovering from an earlier one.</summary>
+    /// <summary>Whether a cause only says where the chain waits, and is so brief that the network was merely recovering
+    /// from an earlier one.</summary>
     private static bool IsShortResidual(IGrouping<StallCause, StallSample> samples) =>
         samples.Key.Has(CauseTrait.Residual) && samples.Total() <= Aftermath;
 

@@ -3,7 +3,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Samples what blocks a stage while it stalls, and records each stall as a disruption with one cause.</summary>
+/// <summary>Samples what blocks a stage while it stalls, and records each stall as a disruption with one
+/// cause.</summary>
 /// <param name="examine">Finds the blocker at a time; null while another stall accounts for this one.</param>
 /// <param name="found">The list to which the stalls are added.</param>
 internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> examine, List<Disruption> found)
@@ -91,7 +92,8 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> e
         if (!cause.Has(CauseTrait.Accumulates)
             && NamesIn(samples[0].Blocker).Except(NamesIn(usual.First().Blocker)).Any())
             samples = [.. usual];
-        // Failed leaders and refusals accumulate, so they need the last or the fullest sample. For other blockers the maximum is a tie, which gives the first sample, from before any repair.
+        // Failed leaders and refusals accumulate, so they need the last or the fullest sample. For other blockers the
+        // maximum is a tie, which gives the first sample, from before any repair.
         Blocker blocker = cause is StallCause.UnavailableLeaders
             ? samples[^1].Blocker
             : samples.MaxBy(CountRefusals).Blocker;

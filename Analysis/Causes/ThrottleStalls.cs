@@ -3,10 +3,12 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records the periods in which a cluster's collections stay empty while transactions wait, because of the throttle: collection nodes shrink their collections when sealing lags.</summary>
+/// <summary>Records the periods in which a cluster's collections stay empty while transactions wait, because of the
+/// throttle: collection nodes shrink their collections when sealing lags.</summary>
 internal sealed class ThrottleStalls(FinalityBlockers chain, List<Disruption> found)
 {
-    /// <summary>The empty blocks of the current period. Only their children can end it, as other clusters may not be throttled.</summary>
+    /// <summary>The empty blocks of the current period. Only their children can end it, as other clusters may not be
+    /// throttled.</summary>
     private readonly HashSet<BlockId> empty = [];
 
     private Disruption? open;
@@ -37,7 +39,8 @@ internal sealed class ThrottleStalls(FinalityBlockers chain, List<Disruption> fo
         empty.Clear();
     }
 
-    /// <summary>Ends the period if a throttled cluster collects again, or nothing has been throttled for long. An empty block does not end it, as its leader may lack the waiting transactions.</summary>
+    /// <summary>Ends the period if a throttled cluster collects again, or nothing has been throttled for long. An empty
+    /// block does not end it, as its leader may lack the waiting transactions.</summary>
     private void Continue(Block block, bool isEmpty, SimTime at)
     {
         bool isOfThrottledCluster = empty.Contains(block.ParentId);

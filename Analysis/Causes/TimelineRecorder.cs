@@ -8,7 +8,9 @@ using Kind = FlowSim.Analysis.Measures.TimelineEventKind;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Records a run's <see cref="RecordedTimeline"/>.</summary>
-/// <remarks>It records each stage's height over time, turns rare notices into events, and derives further events from the finalized blocks (epochs, membership, unusual seals) and from each node's lag. <see cref="CauseObserver"/> feeds it, so that frequent notices are dispatched only once for both.</remarks>
+/// <remarks>It records each stage's height over time, turns rare notices into events, and derives further events from
+/// the finalized blocks (epochs, membership, unusual seals) and from each node's lag. <see cref="CauseObserver"/> feeds
+/// it, so that frequent notices are dispatched only once for both.</remarks>
 internal sealed class TimelineRecorder
 {
     /// <summary>A node falls behind at flow-go's sync tolerance, and has caught up at half of that.</summary>
@@ -36,7 +38,8 @@ internal sealed class TimelineRecorder
         foreach (int node in executors) nodes[node].Executes = true;
         PlannedMembers(epoch: 0, SimTime.Zero);
         timeline.Views.Add(SimTime.Zero, (long)directory.FirstView.Value);
-        // With a user's leader rule the first leader stays unknown (-1), as an observer must not cause a call of that rule.
+        // With a user's leader rule the first leader stays unknown (-1), as an observer must not cause a call of that
+        // rule.
         timeline.Leaders.Add(SimTime.Zero, directory.Leaders is null ? LeaderOf(directory.FirstView) : -1);
     }
 
@@ -211,7 +214,8 @@ internal sealed class TimelineRecorder
         return true;
     }
 
-    /// <summary>Records an event if a node has fallen behind the network's finalized height, or caught up with it.</summary>
+    /// <summary>Records an event if a node has fallen behind the network's finalized height, or caught up with
+    /// it.</summary>
     private void Compare(int node, SimTime at)
     {
         ref Progress progress = ref nodes[node];
@@ -226,7 +230,8 @@ internal sealed class TimelineRecorder
         if (!progress.IsBehind) nextScan = Math.Min(nextScan, height + Far);
     }
 
-    /// <summary>In a run without a protocol state, records the switchovers that the plan puts between the last finalized block and this one.</summary>
+    /// <summary>In a run without a protocol state, records the switchovers that the plan puts between the last
+    /// finalized block and this one.</summary>
     private void PlannedEpoch(Block block, SimTime at)
     {
         for (int epoch = 1; epoch < spec.Epochs.Count && spec.Epochs[epoch].FirstView <= block.View; epoch++)

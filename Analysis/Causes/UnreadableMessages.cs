@@ -3,13 +3,15 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records which nodes have dropped messages because they could not read their format, and decides whether that explains a stall.</summary>
+/// <summary>Records which nodes have dropped messages because they could not read their format, and decides whether
+/// that explains a stall.</summary>
 internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
 {
     /// <summary>When a process first dropped a kind of message from another, for as long as both run.</summary>
     private readonly SortedDictionary<(int Receiver, int Sender, MessageKind Kind), SimTime> firstDrops = [];
 
-    /// <summary>The joining nodes that have a snapshot. The others wait for an access node, whichever stage needs them.</summary>
+    /// <summary>The joining nodes that have a snapshot. The others wait for an access node, whichever stage needs
+    /// them.</summary>
     private readonly HashSet<int> bootstrapped = [];
 
     /// <summary>Whether a node has yet to finalize the newest finalized block.</summary>
@@ -24,7 +26,9 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
             firstDrops.Remove(link);
     }
 
-    /// <summary>Attributes a wait to a message format if the waiting nodes and the roles that they need drop each other's messages. Otherwise returns the wait itself; one without a node to blame (a residual cause) gets the faults that are active between them.</summary>
+    /// <summary>Attributes a wait to a message format if the waiting nodes and the roles that they need drop each
+    /// other's messages. Otherwise returns the wait itself; one without a node to blame (a residual cause) gets the
+    /// faults that are active between them.</summary>
     public Blocker Explain(Blocker wait, SimTime at, int[] waiting, params Role[] peers)
     {
         FaultKinds faults = ActiveFaults.Around(spec, at, waiting, peers);
@@ -51,7 +55,8 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
             && (peers.Contains(RoleOf(peer)) || (spec.Nodes[node].FirstEpoch > 0 && !bootstrapped.Contains(node)));
     }
 
-    /// <summary>Whether dropping a kind of message can prolong a wait. Roles that need each other for one stage also exchange messages that only another stage needs.</summary>
+    /// <summary>Whether dropping a kind of message can prolong a wait. Roles that need each other for one stage also
+    /// exchange messages that only another stage needs.</summary>
     private bool CanProlong((int Receiver, int Sender, MessageKind Kind) link, StallCause wait) => link.Kind switch
     {
         // Consensus also needs pending blocks, but the later stages only finalized ones.

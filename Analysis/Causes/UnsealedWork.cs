@@ -11,7 +11,8 @@ internal readonly record struct Work(int Node, Notice Notice, string? Image, Sim
 /// <summary>Keeps the finalized blocks that have no seal, and the work that nodes have done on them.</summary>
 internal sealed class UnsealedWork(NodeConditions nodes)
 {
-    /// <summary>How many blocks count as recent, so that a long stall names its last few leaders and not the whole committee. The number is a convention.</summary>
+    /// <summary>How many blocks count as recent, so that a long stall names its last few leaders and not the whole
+    /// committee. The number is a convention.</summary>
     private const int RecentBlocks = 10;
 
     private readonly Queue<Block> unsealed = new();
@@ -33,7 +34,8 @@ internal sealed class UnsealedWork(NodeConditions nodes)
     /// <summary>The lowest unsealed block above a height; null for none.</summary>
     public Block? FirstAbove(Height executed) => unsealed.FirstOrDefault(block => block.Height > executed);
 
-    /// <summary>The leaders of the latest consecutive blocks without a seal. Only their sealing rules matter, as a more lenient node does not help until it leads.</summary>
+    /// <summary>The leaders of the latest consecutive blocks without a seal. Only their sealing rules matter, as a more
+    /// lenient node does not help until it leads.</summary>
     public int[] IdleLeaders() => [.. unsealed.TakeLast(RecentBlocks).Reverse()
         .TakeWhile(block => block.Payload is Payload.Main { Seals.Count: 0 } && !block.IsSporkRoot())
         .Select(block => block.Proposer.Index).Distinct().Order()];

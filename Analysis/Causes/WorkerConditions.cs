@@ -5,7 +5,8 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Tracks why an execution or verification node does not work on an unsealed block.</summary>
-/// <remarks>In a drain, execution nodes stop at an upgrade's height and wait while the verification nodes upgrade.</remarks>
+/// <remarks>In a drain, execution nodes stop at an upgrade's height and wait while the verification nodes
+/// upgrade.</remarks>
 internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, UnsealedWork work, TimelineRecorder recorder)
 {
     /// <summary>What has interrupted each node since it last worked on an unsealed block; null for nothing.</summary>
@@ -100,7 +101,8 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
     private Height? StopFlagOf(int node) =>
         spec.Upgrade?.Strategy.VerifierStop(nodes.ImageOf(node) == spec.Upgrade.FirstOf(node).Name);
 
-    /// <summary>Whether a node has yet to reach a height. A lag of one block does not count, as every node learns of a block a moment after the first.</summary>
+    /// <summary>Whether a node has yet to reach a height. A lag of one block does not count, as every node learns of a
+    /// block a moment after the first.</summary>
     private bool IsBelow(int node, Height needed) => recorder.LagOf(node) > 1
         && (!recorder.HasFinalized(node, needed) || Executors[node]?.NextBlock?.Height < needed);
 }

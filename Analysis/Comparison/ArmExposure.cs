@@ -12,8 +12,11 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Starts">The starts that are known to be exposed.</param>
 internal sealed record KindExposure(CaseKind Kind, KindRate Risk, int DivergedNodes, int Starts);
 
-/// <summary>How many execution nodes diverge per upgrade in one arm (a strategy or parameter set under comparison).</summary>
-/// <remarks>A start is exposed if the node then executes blocks under the wrong rules, or with a cold bug: one that strikes only young processes. Where exposure ends by itself, the diverged nodes split into two factors: the exposed starts, and the risk that one diverges. Only starts in the observation window count.</remarks>
+/// <summary>How many execution nodes diverge per upgrade in one arm (a strategy or parameter set under
+/// comparison).</summary>
+/// <remarks>A start is exposed if the node then executes blocks under the wrong rules, or with a cold bug: one that
+/// strikes only young processes. Where exposure ends by itself, the diverged nodes split into two factors: the exposed
+/// starts, and the risk that one diverges. Only starts in the observation window count.</remarks>
 /// <param name="Nodes">The number of execution nodes.</param>
 /// <param name="Diverged">Diverged execution nodes per upgrade.</param>
 internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Diverged)
@@ -43,7 +46,8 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
     /// <summary>Whether starts outside the window are exposed too, although exposure ends by itself.</summary>
     public bool OutlastsWindow { get; private init; }
 
-    /// <summary>Whether the planned pause at the upgrade height is longer than the age of the oldest backup, so that no backup with old blocks remains after it.</summary>
+    /// <summary>Whether the planned pause at the upgrade height is longer than the age of the oldest backup, so that no
+    /// backup with old blocks remains after it.</summary>
     public bool PauseOutlastsBackups { get; private init; }
 
     /// <summary>Whether the diverged nodes are the product of exposed starts and their risk.</summary>

@@ -16,7 +16,8 @@ internal sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int
     /// <summary>The inputs of the runs. Without them, no rate is reported as zero by construction.</summary>
     public IReadOnlyList<RunSpec> Plans { get; init; } = [];
 
-    /// <summary>The release's share of changed chunks and the chain's load, from which the risk of a start under the wrong rules is calculated; null where that formula does not apply.</summary>
+    /// <summary>The release's share of changed chunks and the chain's load, from which the risk of a start under the
+    /// wrong rules is calculated; null where that formula does not apply.</summary>
     internal RealChange? Change { get; init; }
 
     /// <summary>The arm's name without the condition that its scenario ran under.</summary>

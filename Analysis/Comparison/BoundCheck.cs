@@ -3,7 +3,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The verdict on a bound (an expectation or a limit), in order of severity. Only <see cref="Met"/> passes.</summary>
+/// <summary>The verdict on a bound (an expectation or a limit), in order of severity. Only <see cref="Met"/>
+/// passes.</summary>
 internal enum BoundVerdict : byte
 {
     Met,
@@ -79,10 +80,12 @@ internal sealed record BoundValue(CensoredValue? Value, UnknownCause? Cause = nu
     /// <summary>A value that may be anything.</summary>
     private static readonly CensoredValue Any = new(0, CensoringKind.InPart);
 
-    /// <summary>The latency of a transaction that is never sealed: beyond every limit, but finite, so that medians and differences are numbers.</summary>
+    /// <summary>The latency of a transaction that is never sealed: beyond every limit, but finite, so that medians and
+    /// differences are numbers.</summary>
     public static readonly CensoredValue Endless = new(float.MaxValue, CensoringKind.AtLeast);
 
-    /// <summary>The range in which the true value lies. It is wider than <see cref="Value"/> if something is unknown.</summary>
+    /// <summary>The range in which the true value lies. It is wider than <see cref="Value"/> if something is
+    /// unknown.</summary>
     public CensoredValue Range { get; init; } = Value ?? Any;
 
     /// <summary>Whether an estimate from <see cref="Value"/> alone would overlook what is unknown.</summary>
@@ -96,10 +99,12 @@ internal sealed record BoundValue(CensoredValue? Value, UnknownCause? Cause = nu
 /// <param name="Run">Null if the run violated an invariant.</param>
 internal sealed record RunCheck(RunKey Key, Measurement? Run, BoundValue Found, BoundVerdict Verdict)
 {
-    /// <summary>The period of a disturbed run whose value gave the verdict; null if the metric was judged as written.</summary>
+    /// <summary>The period of a disturbed run whose value gave the verdict; null if the metric was judged as
+    /// written.</summary>
     public Period? Period { get; init; }
 
-    /// <summary>Whether the run counts against its set. A run in which a rate has no case (its denominator is 0) does not.</summary>
+    /// <summary>Whether the run counts against its set. A run in which a rate has no case (its denominator is 0) does
+    /// not.</summary>
     public bool Fails => Verdict is not BoundVerdict.Met && Found.Cause is not UnknownCause.NoCase;
 
     /// <summary>Whether it has not missed the bound so far, but its rollout is unfinished.</summary>
@@ -118,16 +123,19 @@ internal sealed record SetCheck(SetLimit Bound, string Set, string Condition, IR
     /// <summary>Why the verdict is unknown; otherwise null.</summary>
     public UnknownCause? Cause { get; init; }
 
-    /// <summary>Whether the bound is untested because the set, or its reference, overrides what the condition or variant changes.</summary>
+    /// <summary>Whether the bound is untested because the set, or its reference, overrides what the condition or
+    /// variant changes.</summary>
     public bool IsCancelled { get; init; }
 
-    /// <summary>The period of disturbed runs whose value gave the verdict; null if the metric was judged as written.</summary>
+    /// <summary>The period of disturbed runs whose value gave the verdict; null if the metric was judged as
+    /// written.</summary>
     public Period? Period { get => field ?? WorstRun?.Period; init; }
 
     /// <summary>The statistic that was judged; null if there is none, or each run was judged.</summary>
     public Estimate? Estimate { get; init; }
 
-    /// <summary>The runs for which the set does not meet the bound: those that fail or, if no single one does, all. Empty if the bound is met.</summary>
+    /// <summary>The runs for which the set does not meet the bound: those that fail or, if no single one does, all.
+    /// Empty if the bound is met.</summary>
     public IReadOnlyList<RunCheck> Failing
     {
         get

@@ -6,8 +6,12 @@ namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Judges every expectation and limit, for all commands and charts: met, missed or unknown.</summary>
 /// <remarks>
-/// <para>A bound is an expectation or a limit. It is met only if it holds for every value that the runs leave possible. This type has all exceptions to that rule.</para>
-/// <para>In a disturbed run, a latency is judged in several periods, and the most severe verdict counts. For each, <see cref="ValueOf"/> reads a run's value or why it is unknown. With <c>than</c>, the value is the change from the reference set's run with the same seed. A set's verdict then follows from every run, or from a <see cref="BoundStatistic"/>.</para>
+/// <para>A bound is an expectation or a limit. It is met only if it holds for every value that the runs leave possible.
+/// This type has all exceptions to that rule.</para>
+/// <para>In a disturbed run, a latency is judged in several periods, and the most severe verdict counts. For each,
+/// <see cref="ValueOf"/> reads a run's value or why it is unknown. With <c>than</c>, the value is the change from the
+/// reference set's run with the same seed. A set's verdict then follows from every run, or from a
+/// <see cref="BoundStatistic"/>.</para>
 /// </remarks>
 /// <param name="IsExpectation">An expectation judges each run, or the typical paired change. A limit judges a
 /// confidence interval.</param>
@@ -15,7 +19,8 @@ internal sealed record BoundJudge(bool IsExpectation)
 {
     public static readonly BoundJudge OfLimits = new(IsExpectation: false);
 
-    /// <summary>Whether the scenario allows halts. A count of events up to a halt is then exact, as no more follow.</summary>
+    /// <summary>Whether the scenario allows halts. A count of events up to a halt is then exact, as no more
+    /// follow.</summary>
     public bool MayHalt { get; init; }
 
     /// <summary>Judges one run, or one pair.</summary>
@@ -108,7 +113,8 @@ internal sealed record BoundJudge(bool IsExpectation)
         };
     }
 
-    /// <summary>Whether longer runs could raise a high quantile above its upper limit, so that no number of seeds could confirm the limit.</summary>
+    /// <summary>Whether longer runs could raise a high quantile above its upper limit, so that no number of seeds could
+    /// confirm the limit.</summary>
     private static bool HasShortTail(SetCheck check, Estimate estimate)
     {
         if (check.Verdict is not BoundVerdict.Met && check.Cause is not UnknownCause.WideInterval) return false;
@@ -117,7 +123,8 @@ internal sealed record BoundJudge(bool IsExpectation)
         return ShortTail.Of(metric, runs)?.MayExceed(estimate.Value, max) is true;
     }
 
-    /// <summary>Judges a percentage of a reference that is 0 as an absolute bound. Any percentage of 0 is 0, so a positive maximum allows no rise, and a positive minimum needs any rise at all.</summary>
+    /// <summary>Judges a percentage of a reference that is 0 as an absolute bound. Any percentage of 0 is 0, so a
+    /// positive maximum allows no rise, and a positive minimum needs any rise at all.</summary>
     private SetCheck AgainstZero(SetCheck check, VariantRuns variant)
     {
         Limit limit = check.Bound.Limit;
@@ -182,7 +189,8 @@ internal sealed record BoundJudge(bool IsExpectation)
     private static bool HasUnjudgedSchedule(Measurement run) =>
         run.Halted is null && ScheduleDrift.IsStored(run) && run[ScheduleDrift.Drift.Name] is null;
 
-    /// <summary>A run's value of the bound's metric, with the range that it may have and the reason if it is not exact.</summary>
+    /// <summary>A run's value of the bound's metric, with the range that it may have and the reason if it is not
+    /// exact.</summary>
     private BoundValue ValueOf(SetLimit bound, Measurement? run)
     {
         if (run is null) return new BoundValue(null, UnknownCause.Violation);
@@ -216,11 +224,14 @@ internal sealed record BoundJudge(bool IsExpectation)
         return new BoundValue(value, Hiding(metric, run) ?? UnknownCause.Censored);
     }
 
-    /// <summary>Whether a wait that never ends counts as endless. It exceeds every maximum, however young it was when the run ended. But a lost transaction must not help a run, or a median, to reach a minimum.</summary>
+    /// <summary>Whether a wait that never ends counts as endless. It exceeds every maximum, however young it was when
+    /// the run ended. But a lost transaction must not help a run, or a median, to reach a minimum.</summary>
     private bool MustMiss(SetLimit bound) =>
         bound.Limit.Max is not null && (bound.Limit.Min is null || AppliesToEachRun(bound));
 
-    /// <summary>A run's value, marked as a bound if a halt censors it. An expectation on single runs takes an upgrade's counts as they were observed, unless a halt that it does not allow cut them short. A statistic must allow for any halt, or a set would gain by halting.</summary>
+    /// <summary>A run's value, marked as a bound if a halt censors it. An expectation on single runs takes an upgrade's
+    /// counts as they were observed, unless a halt that it does not allow cut them short. A statistic must allow for
+    /// any halt, or a set would gain by halting.</summary>
     private CensoredValue? Read(SetLimit bound, Measurement run)
     {
         Limit limit = bound.Limit;

@@ -4,7 +4,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Chooses the periods of disturbed runs in which a bound is judged, so that healthy time cannot dilute a bad value until it passes.</summary>
+/// <summary>Chooses the periods of disturbed runs in which a bound is judged, so that healthy time cannot dilute a bad
+/// value until it passes.</summary>
 internal static class BoundPeriods
 {
     /// <summary>The periods that replace a limit's metric; none if that is judged as it is written.</summary>
@@ -33,8 +34,10 @@ internal static class BoundPeriods
 
     public static SetLimit In(this SetLimit bound, Period period) => bound with { Limit = bound.Limit.In(period) };
 
-    /// <summary>Gives a run a value in both periods that a bound judges, so that none fails for lack of samples.</summary>
-    /// <remarks>The period after is taken from the last two minutes of a run that does not settle, or else from its own value, or else from the whole run. A missing worst period copies that.</remarks>
+    /// <summary>Gives a run a value in both periods that a bound judges, so that none fails for lack of
+    /// samples.</summary>
+    /// <remarks>The period after is taken from the last two minutes of a run that does not settle, or else from its own
+    /// value, or else from the whole run. A missing worst period copies that.</remarks>
     public static Measurement AddStandIns(this Limit limit, Measurement run)
     {
         string plain = PeriodMetrics.Plain(limit.Metric.Name);

@@ -19,7 +19,8 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
     /// <summary>Whether <see cref="Measured"/> overlooks what some run left unknown.</summary>
     public bool IsPartial => check.Runs.Any(run => run.Found.IsPartial && !IsCovered(run.Found.Cause));
 
-    /// <summary>Whether a mean lacks some runs. No wider range can allow for them, since a single run can move a mean anywhere.</summary>
+    /// <summary>Whether a mean lacks some runs. No wider range can allow for them, since a single run can move a mean
+    /// anywhere.</summary>
     public bool OmitsRuns => IsMean && IsPartial;
 
     /// <summary>The confidence interval, widened by the runs without a value; null with too few seeds.</summary>
@@ -161,7 +162,8 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
         };
     }
 
-    /// <summary>The median, or the mean of a failure count. The mean's interval allows for a failure that the sample missed, as a t interval has zero width without failures.</summary>
+    /// <summary>The median, or the mean of a failure count. The mean's interval allows for a failure that the sample
+    /// missed, as a t interval has zero width without failures.</summary>
     private Estimate? Typical(CensoredValue[] values)
     {
         if (isAbsolute) values = [.. values.Select(value => value.Magnitude)];

@@ -1,6 +1,7 @@
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Why an expectation or limit is ambiguous as written, so that its verdict is unknown. The public properties are the fields of <c>warnings</c> in result.json and check.json.</summary>
+/// <summary>Why an expectation or limit is ambiguous as written, so that its verdict is unknown. The public properties
+/// are the fields of <c>warnings</c> in result.json and check.json.</summary>
 /// <param name="Cause">The stable name of its kind.</param>
 /// <param name="Write">The entries to write instead, as YAML.</param>
 internal sealed record BoundWarning(string Cause, IReadOnlyList<string> Write)

@@ -5,7 +5,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The calculated risk of one case, such as a restart: how many chunks the node executes under the wrong rules in real terms, and the chance that at least one of them gets an incorrect result.</summary>
+/// <summary>The calculated risk of one case, such as a restart: how many chunks the node executes under the wrong rules
+/// in real terms, and the chance that at least one of them gets an incorrect result.</summary>
 internal readonly record struct CaseRisk(double Chunks, double Chance)
 {
     /// <summary>The mean chance of the counted cases; null without any. An unknown one makes it a lower bound.
@@ -20,7 +21,8 @@ internal readonly record struct CaseRisk(double Chunks, double Chance)
 }
 
 /// <summary>Calculates the risk of a run's cases from the chunks of their processes.</summary>
-/// <remarks>A case's exposure is the period in which its node uses the wrong rules. The chunks that its processes worked on then are scaled to all blocks at risk, and to real time.</remarks>
+/// <remarks>A case's exposure is the period in which its node uses the wrong rules. The chunks that its processes
+/// worked on then are scaled to all blocks at risk, and to real time.</remarks>
 internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rule, OlderBackups? backups)
 {
     private readonly ILookup<DivergenceCase?, ProcessStart> processes = ByCase(run);
@@ -30,7 +32,8 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
     {
         DivergenceCase start = windowed.Case;
         if (start.WasDiverged || start.Role is not (Role.Execution or Role.Verification)) return null;
-        // A compressed run simulates the blocks around the upgrade height in real time, so a verifier's chunks stand for no fixed number of real ones.
+        // A compressed run simulates the blocks around the upgrade height in real time, so a verifier's chunks stand
+        // for no fixed number of real ones.
         if (start is { Role: Role.Verification, Exposure: not null } && plan?.Upgrade?.RealTime is not null)
             return null;
         if (start.Exposure is null) return IsUnknown(windowed) ? null : new CaseRisk(Chunks: 0, Chance: 0);
@@ -72,7 +75,9 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
         return gotDivergedStateElsewhere || mayYetBeExposed;
     }
 
-    /// <summary>The blocks at which a case could diverge. A node that diverges exits before the last old block. Those that it skips still count, or the risk would depend on the outcome. Blocks that it had executed with the same image before do not.</summary>
+    /// <summary>The blocks at which a case could diverge. A node that diverges exits before the last old block. Those
+    /// that it skips still count, or the risk would depend on the outcome. Blocks that it had executed with the same
+    /// image before do not.</summary>
     private long BlocksAtRisk(WindowedCase windowed, long processed)
     {
         if (!rule.Replays(windowed.Case) || RiskSample.BlocksBehind(windowed.Case, run) is not { } behind)

@@ -4,7 +4,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Decides whether a run's collection clusters keep losing views. Records do not count lost cluster views, so these are inferred from the message counts.</summary>
+/// <summary>Decides whether a run's collection clusters keep losing views. Records do not count lost cluster views, so
+/// these are inferred from the message counts.</summary>
 internal static class ClusterViews
 {
     public static bool KeepFailing(Measurement run, RunSpec spec)

@@ -6,7 +6,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Decides which metrics a time-compressed run cannot measure, or understates, and removes the former.</summary>
+/// <summary>Decides which metrics a time-compressed run cannot measure, or understates, and removes the
+/// former.</summary>
 /// <remarks>Compression shortens the operators' schedule, but not the times of the protocol and its clients. So a short
 /// restart takes too large a share of the run, and a long one no longer outlasts the clients' timeouts.</remarks>
 internal static class CompressionBias

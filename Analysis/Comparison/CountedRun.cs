@@ -5,7 +5,8 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>What the rates of a divergence result count in one run.</summary>
-/// <remarks>A case is an occasion for a node to diverge, such as a restart. A start is exposed if the node then executes blocks under the wrong rules. Only what falls in the observation window counts.</remarks>
+/// <remarks>A case is an occasion for a node to diverge, such as a restart. A start is exposed if the node then
+/// executes blocks under the wrong rules. Only what falls in the observation window counts.</remarks>
 /// <param name="IsHalted">Whether the run was halted when the window closed, or operators had to repair it.</param>
 /// <param name="IsCutShort">Whether a halt ended the observation early.</param>
 internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases, bool IsHalted, bool IsCutShort,
@@ -19,10 +20,12 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     /// <summary>Tells which of the cases are exposed starts.</summary>
     public ExposureRule Rule { get; private init; } = ExposureRule.Unknown;
 
-    /// <summary>The role of each node that was still to return at the end of the run, and could have diverged. Empty after a halt, which censors all nodes.</summary>
+    /// <summary>The role of each node that was still to return at the end of the run, and could have diverged. Empty
+    /// after a halt, which censors all nodes.</summary>
     public IReadOnlyList<Role> Unobserved { get; private init; } = [];
 
-    /// <summary>The run's restores, if their backups are older than its chain and could make a node diverge; otherwise null.</summary>
+    /// <summary>The run's restores, if their backups are older than its chain and could make a node diverge; otherwise
+    /// null.</summary>
     public OlderBackups? Backups { get; private init; }
 
     /// <summary>The cases of the risk per exposed start. An unfinished start that may yet be exposed is a censored one.

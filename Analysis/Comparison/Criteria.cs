@@ -21,13 +21,16 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
     /// <summary>The timing inputs by set; null without a plan.</summary>
     internal IReadOnlyDictionary<string, SetTiming>? Timings { get; init; }
 
-    /// <summary>Whether the scenario spells out an upgrade's steps itself. An upgrade study, in contrast, plans runs that are long enough for them.</summary>
+    /// <summary>Whether the scenario spells out an upgrade's steps itself. An upgrade study, in contrast, plans runs
+    /// that are long enough for them.</summary>
     internal bool IsScripted { get; init; }
 
-    /// <summary>A key of each set's inputs other than its environment and node counts; null if no set varies those.</summary>
+    /// <summary>A key of each set's inputs other than its environment and node counts; null if no set varies
+    /// those.</summary>
     internal IReadOnlyDictionary<string, string>? Choices { get; init; }
 
-    /// <summary>The primary metrics as the scenario writes them, with any suffix <c>:run</c>, which asks for the whole run.</summary>
+    /// <summary>The primary metrics as the scenario writes them, with any suffix <c>:run</c>, which asks for the whole
+    /// run.</summary>
     internal IReadOnlyList<string> Written { get; init; } = [];
 
     /// <summary>Further metrics that bounds or the command line name.</summary>
@@ -35,7 +38,8 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
 
     internal bool IsPrimary(string metric) => Decides.Contains(metric);
 
-    /// <summary>Whether a metric is a primary latency, by whose periods disturbed runs are ranked. It is not if the scenario asks only for its whole run.</summary>
+    /// <summary>Whether a metric is a primary latency, by whose periods disturbed runs are ranked. It is not if the
+    /// scenario asks only for its whole run.</summary>
     internal bool RanksByPeriod(string metric) => PeriodMetrics.IsLatency(metric) && IsPrimary(metric)
         && (Written.Contains(metric) || !AsksForWholeRun(metric));
 
@@ -67,7 +71,8 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
     public double? MarginOf(MetricComparison metric) =>
         BaselineOf(metric) is { } baseline ? Get(metric.Metric).Margin.InUnit(baseline.Value) : null;
 
-    /// <summary>The estimate that a relative margin refers to: the first set's. For a metric by period it is that of the first set with the period, as the others still need a margin between them.</summary>
+    /// <summary>The estimate that a relative margin refers to: the first set's. For a metric by period it is that of
+    /// the first set with the period, as the others still need a margin between them.</summary>
     private static Estimate? BaselineOf(MetricComparison metric) => RunPeriods.Has(metric.Metric.Name)
         ? metric.Sets.Select(set => set.Estimate).FirstOrDefault(estimate => estimate is not null)
         : metric.Sets[0].Estimate;

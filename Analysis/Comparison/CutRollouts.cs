@@ -6,7 +6,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Keeps a verdict from favouring a set whose scripted rollout was cut: its run ended before all planned restarts, and so missed their harm.</summary>
+/// <summary>Keeps a verdict from favouring a set whose scripted rollout was cut: its run ended before all planned
+/// restarts, and so missed their harm.</summary>
 internal static class CutRollouts
 {
     /// <summary>The counts of a state at the end of a run, which further restarts can lower.</summary>
@@ -22,7 +23,8 @@ internal static class CutRollouts
         criteria.IsScripted && set.Runs.Any(run => run.HeldRollouts.Any(rollout => rollout.IsOver));
 
     /// <summary>Whether a run ended before a step of a rollout, or before a node was back from one.</summary>
-    /// <remarks>A node that is offline for another reason does not count. Nor does one whose image refuses to start, as no longer run would bring it back.</remarks>
+    /// <remarks>A node that is offline for another reason does not count. Nor does one whose image refuses to start, as
+    /// no longer run would bring it back.</remarks>
     public static bool EndsBeforeRollout(Measurement run, RunSpec plan)
     {
         if (plan.Upgrade is not { Rollouts.Count: > 0 } || !IsCut(run)) return false;
@@ -39,7 +41,8 @@ internal static class CutRollouts
         (MetricDefinition metric, double? min, double? max) = bound.Limit;
         if (!(isOwnCut || isReferenceCut) || IsBefore(metric)) return false;
         if (!OnlyGrows(metric)) return true;
-        // Further restarts can only raise the run's own value, which may break a maximum, or the reference's, which lowers the change and may break a minimum.
+        // Further restarts can only raise the run's own value, which may break a maximum, or the reference's, which
+        // lowers the change and may break a minimum.
         return (isOwnCut && max is not null) || (isReferenceCut && min is not null);
     }
 

@@ -16,7 +16,8 @@ internal static class DivergenceCaps
         "followers-stopped", "leader-disputes",
     ];
 
-    /// <summary>Every count and rate of divergence. Exposure to the wrong rules is not among them, as an exposed node may stay correct.</summary>
+    /// <summary>Every count and rate of divergence. Exposure to the wrong rules is not among them, as an exposed node
+    /// may stay correct.</summary>
     internal static readonly IReadOnlyList<MetricDefinition> Metrics =
     [
         DivergenceMetrics.DivergedNodes, DivergenceMetrics.Manifest, DivergenceMetrics.Undetected,

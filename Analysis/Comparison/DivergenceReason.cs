@@ -31,7 +31,8 @@ internal static class DivergenceReasons
     private static bool ChangesResults(UpgradeSpec upgrade) =>
         upgrade.Images.Any(image => image.Behaviours.Any(entry => entry.Behaviour.ChangesChunks));
 
-    /// <summary>Why a case's node diverged; null without a divergence, and if the record fits several causes or none.</summary>
+    /// <summary>Why a case's node diverged; null without a divergence, and if the record fits several causes or
+    /// none.</summary>
     /// <param name="nodeCase">In simulated time.</param>
     public static DivergenceReason? Identify(DivergenceCase nodeCase, Measurement run, UpgradeSpec? upgrade)
     {

@@ -86,7 +86,8 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
     /// </summary>
     internal StructuralZero? ByConstruction { get; init; }
 
-    /// <summary>How many of the role's nodes can diverge in a run, if the plan rules that out for the others; otherwise null.</summary>
+    /// <summary>How many of the role's nodes can diverge in a run, if the plan rules that out for the others; otherwise
+    /// null.</summary>
     internal int? Exposable { get; private init; }
 
     /// <summary>The Kaplan-Meier median time to detection in seconds; null without a divergence.</summary>

@@ -15,7 +15,9 @@ internal sealed record DivergenceWindow(SimTime From, SimTime Until)
     /// </summary>
     public static readonly SimDuration FollowUp = SimDuration.FromSeconds(60);
 
-    /// <summary>The height of the window's last block. If set, a divergence is in the window if its block is, however late the node executes it, and the <see cref="FollowUp"/> begins at the window's end. If null, the divergence's time decides.</summary>
+    /// <summary>The height of the window's last block. If set, a divergence is in the window if its block is, however
+    /// late the node executes it, and the <see cref="FollowUp"/> begins at the window's end. If null, the divergence's
+    /// time decides.</summary>
     public ulong? LastHeight { get; init; }
 
     /// <summary>
@@ -26,10 +28,12 @@ internal sealed record DivergenceWindow(SimTime From, SimTime Until)
     /// <summary>The time compression factor, which converts the follow-up from simulated to real time.</summary>
     internal int Factor { get; init; } = 1;
 
-    /// <summary>A longer window, in simulated time, through which runs continue so that nodes can return from a planned outage; null for none. Its further blocks do not count.</summary>
+    /// <summary>A longer window, in simulated time, through which runs continue so that nodes can return from a planned
+    /// outage; null for none. Its further blocks do not count.</summary>
     internal DivergenceWindow? Overtime { get; init; }
 
-    /// <summary>How many of the window's last blocks are there only for a bug that strikes in a process's first blocks. A run keeps as many of them as its own bug lasts (<see cref="For"/>).</summary>
+    /// <summary>How many of the window's last blocks are there only for a bug that strikes in a process's first blocks.
+    /// A run keeps as many of them as its own bug lasts (<see cref="For"/>).</summary>
     internal ulong BugMemory { get; init; }
 
     /// <summary>The part of the window in which runs only wait for a spork's root. It adds no blocks, restarts or
@@ -47,7 +51,8 @@ internal sealed record DivergenceWindow(SimTime From, SimTime Until)
         return this with { LastHeight = LastHeight - BugMemory + ulong.Min(own, BugMemory), BugMemory = 0 };
     }
 
-    /// <summary>A function from a node's name to the time until which it is observed. Only nodes with a planned outage get the <see cref="Overtime"/>.</summary>
+    /// <summary>A function from a node's name to the time until which it is observed. Only nodes with a planned outage
+    /// get the <see cref="Overtime"/>.</summary>
     internal Func<string, SimTime> FollowedUntil(RunSpec? plan)
     {
         if (Overtime is null || plan?.Upgrade?.Operators.Restarts is not { Lasting: not null } outages)

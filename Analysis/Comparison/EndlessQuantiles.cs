@@ -8,7 +8,8 @@ namespace FlowSim.Analysis.Comparison;
 /// transaction's age, which grows with the run.</summary>
 internal static class EndlessQuantiles
 {
-    /// <summary>The run's counts of endless waits, if a metric is a quantile that falls among them; otherwise null.</summary>
+    /// <summary>The run's counts of endless waits, if a metric is a quantile that falls among them; otherwise
+    /// null.</summary>
     public static EndlessWaits? InRun(Measurement run, string metric)
     {
         if (run.Health?.Fates is not { Failed: > 0 } fates) return null;
@@ -22,7 +23,8 @@ internal static class EndlessQuantiles
         return waits.Include(quantile.Level) ? waits : null;
     }
 
-    /// <summary>The endless waits of the median run; null unless the quantile is endless in at least half of the runs that measured it.</summary>
+    /// <summary>The endless waits of the median run; null unless the quantile is endless in at least half of the runs
+    /// that measured it.</summary>
     public static EndlessWaits? InMedianRun(IEnumerable<Measurement> runs, string metric)
     {
         EndlessWaits?[] worstFirst = [.. runs.Where(run => run[metric] is not null)

@@ -8,7 +8,8 @@ namespace FlowSim.Analysis.Comparison;
 /// a rare run in which these diverge together, and not all nodes.</summary>
 internal static class ExposableNodes
 {
-    /// <summary>How many of a run's execution nodes can diverge; null if all or none can, or if another one did or was exposed.</summary>
+    /// <summary>How many of a run's execution nodes can diverge; null if all or none can, or if another one did or was
+    /// exposed.</summary>
     public static int? Count(Measurement run, RunSpec? plan)
     {
         // A recovery may give any node another image or state.
@@ -31,7 +32,8 @@ internal static class ExposableNodes
     public static double Limited(double observed, double worst, double? limit) =>
         limit is { } max ? Math.Max(observed, Math.Min(worst, max)) : worst;
 
-    /// <summary>Whether the plan's outages take only execution nodes offline. If they may hit other roles, other seeds may expose more execution nodes.</summary>
+    /// <summary>Whether the plan's outages take only execution nodes offline. If they may hit other roles, other seeds
+    /// may expose more execution nodes.</summary>
     private static bool HasOutagesOfExecutionOnly(RunSpec plan) =>
         plan.Upgrade!.Operators.Restarts is { Lasting: not null } outages
         && plan.Nodes.Where((_, at) => outages.Nodes.Contains(at)).All(node => node.Role is Role.Execution);

@@ -24,7 +24,8 @@ internal enum ExposureSource : byte
     Rolling,
 }
 
-/// <summary>Tells from a run's plan which starts of execution nodes are exposed: at risk of diverging, because the node then applies the wrong rules or has a bug that strikes cold (recently started) processes.</summary>
+/// <summary>Tells from a run's plan which starts of execution nodes are exposed: at risk of diverging, because the node
+/// then applies the wrong rules or has a bug that strikes cold (recently started) processes.</summary>
 internal sealed class ExposureRule
 {
     public static readonly ExposureRule Unknown = new(ExposureSource.Unknown, plan: null);
@@ -100,7 +101,8 @@ internal sealed class ExposureRule
     private bool AppliesWrongRules(DivergenceCase nodeCase) =>
         nodeCase is { Role: Role.Execution, Exposure: not null } && ChangesRules(plan?.Upgrade);
 
-    /// <summary>Whether a node began the run on a version below the network's. One that is downgraded later has not missed a release.</summary>
+    /// <summary>Whether a node began the run on a version below the network's. One that is downgraded later has not
+    /// missed a release.</summary>
     private bool MissedARelease(DivergenceCase nodeCase) =>
         ImageOf(nodeCase).Version is { } version && plan!.Upgrade!.Images[0].Version is { } networkVersion
         && version.CompareTo(networkVersion) < 0 && nodeCase.Kind is CaseKind.FirstStart;

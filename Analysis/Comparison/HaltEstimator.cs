@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Estimates halt risk and downtime from critical chunks, by conditional Monte Carlo: a run's outcome is
 /// replaced by its expected value over all releases that change the same share of chunks.</summary>
-/// <remarks>A chunk is critical if sealing would halt, should the release change its result. With k of them and a share s of changed chunks, the risk is 1 − (1 − s)^k. A run's <see cref="RiskBasis"/> holds these inputs.</remarks>
+/// <remarks>A chunk is critical if sealing would halt, should the release change its result. With k of them and a share
+/// s of changed chunks, the risk is 1 − (1 − s)^k. A run's <see cref="RiskBasis"/> holds these inputs.</remarks>
 internal static class HaltEstimator
 {
     /// <summary>A run's basis; null unless its plan asks for the estimate.</summary>

@@ -3,7 +3,8 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A severe symptom, which counts against a set in decisions. result.json lists these under <c>harms</c>.</summary>
+/// <summary>A severe symptom, which counts against a set in decisions. result.json lists these under
+/// <c>harms</c>.</summary>
 /// <param name="Metrics">The metrics with which <c>expect</c> can forbid it. An unrepaired halt needs none.</param>
 /// <param name="IsIn">Whether a run has it, at any time.</param>
 internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<Measurement, bool> IsIn)
@@ -37,7 +38,8 @@ internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<M
     /// <summary>Whether a halt lasted to the end of a run, so that its metrics cover only the time before.</summary>
     public static bool EndsHalted(Measurement run) => RunStalls.FindAll(run).Any(RunStalls.CensorsMetrics);
 
-    /// <summary>The runs that have this harm. A run's drift off schedule counts only if its set's runs also drift when pooled.</summary>
+    /// <summary>The runs that have this harm. A run's drift off schedule counts only if its set's runs also drift when
+    /// pooled.</summary>
     public IEnumerable<Measurement> In(IEnumerable<Measurement> runs)
     {
         if (this != OffSchedule) return runs.Where(IsIn);

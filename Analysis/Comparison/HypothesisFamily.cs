@@ -6,11 +6,14 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>The family of hypotheses in a comparison, which share one family-wise error rate.</summary>
 /// <remarks>
 /// It covers every metric of every set, displayed or not, so the choice of output changes no verdict. Duplicate
-/// hypotheses count once. Primary metrics get 80 % of the error rate; a significant hypothesis passes its share to the others (Holm's method). The evidence that a hypothesis needs is an e-value: the inverse of its share of the error rate.
+/// hypotheses count once. Primary metrics get 80 % of the error rate; a significant hypothesis passes its share to the
+/// others (Holm's method). The evidence that a hypothesis needs is an e-value: the inverse of its share of the error
+/// rate.
 /// </remarks>
 internal sealed class HypothesisFamily
 {
-    /// <summary>The primary metrics' share of the error rate, by convention. Equal shares would let the many other metrics take their power.</summary>
+    /// <summary>The primary metrics' share of the error rate, by convention. Equal shares would let the many other
+    /// metrics take their power.</summary>
     private const double ShareOfDecisive = 0.8;
 
     private const int MinDifferingPairs = 5;

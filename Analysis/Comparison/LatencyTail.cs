@@ -4,7 +4,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Models the latencies beyond a high quantile in a set's median run as an exponential tail. A value is NaN if the runs did not measure what it needs.</summary>
+/// <summary>Models the latencies beyond a high quantile in a set's median run as an exponential tail. A value is NaN if
+/// the runs did not measure what it needs.</summary>
 /// <param name="Period">Null for the whole run.</param>
 internal sealed record LatencyTail(PeriodMetric Quantile, Period? Period, IReadOnlyList<Measurement> Runs)
 {

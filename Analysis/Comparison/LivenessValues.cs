@@ -5,7 +5,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Computes a finished upgrade run's metrics of liveness: its longest stall of finalization, whether it missed its epoch switchover, and the nodes with late operators.</summary>
+/// <summary>Computes a finished upgrade run's metrics of liveness: its longest stall of finalization, whether it missed
+/// its epoch switchover, and the nodes with late operators.</summary>
 internal static class LivenessValues
 {
     /// <summary>Adds the metrics to a run that has its clock and its other window metrics.</summary>
@@ -40,7 +41,8 @@ internal static class LivenessValues
     public static bool AwaitsLateQuorum(Measurement run) => run.Health!.Waits.Any(wait =>
         wait is { Stage: StalledStage.Finalization, Kind: WaitKind.Lateness, Effect: not WaitEffect.BacksOff });
 
-    /// <summary>Whether time compression may hide a stall: consensus kept its quorum while nodes were late or in an outage, but for less than their real time, in which timeouts would have backed off further.</summary>
+    /// <summary>Whether time compression may hide a stall: consensus kept its quorum while nodes were late or in an
+    /// outage, but for less than their real time, in which timeouts would have backed off further.</summary>
     public static bool MayHideStalls(Measurement run) => run is { Clock: not null, Health.Waits: var waits }
         && !AwaitsLateQuorum(run)
         && waits.Any(wait => wait is { Kind: WaitKind.Lateness or WaitKind.Outage, Effect: WaitEffect.BacksOff });

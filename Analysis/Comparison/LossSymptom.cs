@@ -14,8 +14,10 @@ internal static class LossSymptom
 
     public static bool IsIn(LossWindow? worst) => worst?.Share > LargestShare;
 
-    /// <summary>The symptom of unsealed transactions, with its cause: full pools, a stall, or whatever else happened then.</summary>
-    /// <remarks>Full pools are the cause if their drops alone would be a symptom, or are half of the unsealed share.</remarks>
+    /// <summary>The symptom of unsealed transactions, with its cause: full pools, a stall, or whatever else happened
+    /// then.</summary>
+    /// <remarks>Full pools are the cause if their drops alone would be a symptom, or are half of the unsealed
+    /// share.</remarks>
     /// <param name="stall">The run's most severe halt or stall; null for none.</param>
     public static RunSymptom DescribeTransactions(Measurement run, Health health, RunSymptom? stall)
     {
@@ -47,7 +49,8 @@ internal static class LossSymptom
     private static bool HasStallIn(LossWindow window, Health health) =>
         window.During is null || health.Stalls.Any(stall => stall.During is not { } during || window.Overlaps(during));
 
-    /// <summary>Whether a stall lies in the worst two minutes, and the losses that it leaves unexplained are too few for a symptom. Without the data to tell, it is assumed to.</summary>
+    /// <summary>Whether a stall lies in the worst two minutes, and the losses that it leaves unexplained are too few
+    /// for a symptom. Without the data to tell, it is assumed to.</summary>
     private static bool Explains(RunSymptom stall, Measurement run, Health health)
     {
         if (!Symptoms.AreStored(run) || health.End is not { } end) return true;
@@ -58,7 +61,8 @@ internal static class LossSymptom
         return health.UnsealedShare - Backlog * stalled / end.TotalSeconds <= LargestShare;
     }
 
-    /// <summary>The longest disruption or largest overload in the worst two minutes, or else the commonest reason for a loss.</summary>
+    /// <summary>The longest disruption or largest overload in the worst two minutes, or else the commonest reason for a
+    /// loss.</summary>
     private static Blocker? FindOwnCause(Measurement run, Health health, double share)
     {
         LossWindow worst = health.WorstLoss!.Value;
@@ -70,7 +74,8 @@ internal static class LossSymptom
             ?? FindCommonestLoss(health, share);
     }
 
-    /// <summary>The cause behind most losses; null unless refused and lost transactions are half of the unsealed share.</summary>
+    /// <summary>The cause behind most losses; null unless refused and lost transactions are half of the unsealed
+    /// share.</summary>
     private static Blocker? FindCommonestLoss(Health health, double share)
     {
         if (health.Fates is not { Losses: [var commonest, ..] } fates || fates.FailedShare < share / 2) return null;

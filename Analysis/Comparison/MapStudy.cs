@@ -60,7 +60,8 @@ internal sealed record MapStudy(
     /// <summary>The names of the factors without their units.</summary>
     public (string X, string Y) Factors { get; init; } = (XName, YName);
 
-    /// <summary>The labels of levels that were simulated differently, as whole nodes cannot give the written share.</summary>
+    /// <summary>The labels of levels that were simulated differently, as whole nodes cannot give the written
+    /// share.</summary>
     internal MapLabels Labels { get; init; } = MapLabels.None;
 }
 

@@ -4,10 +4,13 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Merges what a run's observers recorded into one entry for each stall.</summary>
-/// <remarks>There are three sources. A run's health has the long stalls, with their planned lengths. An upgrade's timeline has every stall from 10 s, and the disruptions have the causes of the longest. The first of these that has a stall gives its period.</remarks>
+/// <remarks>There are three sources. A run's health has the long stalls, with their planned lengths. An upgrade's
+/// timeline has every stall from 10 s, and the disruptions have the causes of the longest. The first of these that has
+/// a stall gives its period.</remarks>
 internal static class MergedStalls
 {
-    /// <summary>A run's stalls with their causes and endings, but without the verdict on which are halts. Those that begin together are in the order of <see cref="StalledStage"/>.</summary>
+    /// <summary>A run's stalls with their causes and endings, but without the verdict on which are halts. Those that
+    /// begin together are in the order of <see cref="StalledStage"/>.</summary>
     public static RunStall[] FindAll(Measurement run)
     {
         Health health = HealthIndicators.Compute(run);
@@ -58,7 +61,8 @@ internal static class MergedStalls
                 || (stall.Stage is StalledStage.Execution && disruption.IsStall));
     }
 
-    /// <summary>How a stall ended. The repair of a sealing stall also ends the stall of an earlier stage that caused it.</summary>
+    /// <summary>How a stall ended. The repair of a sealing stall also ends the stall of an earlier stage that caused
+    /// it.</summary>
     private static StallEnding EndingOf(Stall stall, Disruption? cause, Stall[] repaired)
     {
         if (stall.IsOpen) return StallEnding.Open;
@@ -69,7 +73,8 @@ internal static class MergedStalls
         return wasRepaired ? StallEnding.Repaired : StallEnding.Resumed;
     }
 
-    /// <summary>The stalls of finalization and sealing in an upgrade's timeline. Its execution is left out, as that also stalls while a single node executes.</summary>
+    /// <summary>The stalls of finalization and sealing in an upgrade's timeline. Its execution is left out, as that
+    /// also stalls while a single node executes.</summary>
     private static IEnumerable<Stall> OfTimeline(Measurement run) =>
         from timeline in run.Upgrade?.Layers ?? []
         where timeline.Name is "finality" or "sealing"
@@ -103,7 +108,8 @@ internal static class MergedStalls
         known.AddRange(added);
     }
 
-    /// <summary>Whether two records describe one stall: both last to the end of the run, or one covers most of the other.</summary>
+    /// <summary>Whether two records describe one stall: both last to the end of the run, or one covers most of the
+    /// other.</summary>
     private static bool IsSame(Stall stall, Stall other)
     {
         if (stall.Stage != other.Stage) return false;

@@ -39,7 +39,8 @@ internal sealed class OlderBackups
     /// <summary>The role of each node that such a backup could make diverge.</summary>
     public IReadOnlyList<Role> Nodes { get; }
 
-    /// <summary>A run's older backups; null if the run is as long before its activation as the oldest backup, or if no restore can make a node diverge.</summary>
+    /// <summary>A run's older backups; null if the run is as long before its activation as the oldest backup, or if no
+    /// restore can make a node diverge.</summary>
     public static OlderBackups? Of(Measurement run, RunSpec? plan)
     {
         if (plan?.Upgrade?.Operators.Restores is not { } rate) return null;
@@ -53,7 +54,8 @@ internal sealed class OlderBackups
     public static bool Understate(MetricDefinition metric, Measurement run) => !RatioOfSums.IsZero(run, metric.Name)
         && (DivergenceCaps.Metrics.Contains(metric) || Consequences.Contains(metric));
 
-    /// <summary>Marks an exposed restore that did not diverge as censored, as it might have on the missing blocks.</summary>
+    /// <summary>Marks an exposed restore that did not diverge as censored, as it might have on the missing
+    /// blocks.</summary>
     public static WindowedCase Censor(WindowedCase windowed) =>
         windowed is { Outcome: CaseOutcome.NotDiverged, Case: { Kind: CaseKind.Restore, Exposure: not null } }
             ? windowed with { Outcome = CaseOutcome.Censored }

@@ -4,7 +4,10 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Pairs two sets' runs by seed for the difference in a rate, such as divergences per restart.</summary>
-/// <remarks>Each run is represented by its term of the rate (<see cref="RateTerms"/>). A seed without a case in either set says nothing about the rates, so it is no pair. Like <see cref="ClusteredRate"/>, the interval allows for two runs that the seeds may have missed: an average one at an extreme (<see cref="Min"/>, <see cref="Max"/>), and a large one (<see cref="Widened"/>).</remarks>
+/// <remarks>Each run is represented by its term of the rate (<see cref="RateTerms"/>). A seed without a case in either
+/// set says nothing about the rates, so it is no pair. Like <see cref="ClusteredRate"/>, the interval allows for two
+/// runs that the seeds may have missed: an average one at an extreme (<see cref="Min"/>, <see cref="Max"/>), and a
+/// large one (<see cref="Widened"/>).</remarks>
 /// <param name="Pairs">Empty unless both sets have a case.</param>
 /// <param name="Empty">Common seeds without a case.</param>
 internal sealed record PairedRates(Pair[] Pairs, int Empty, RateTerms Set, RateTerms Other)
@@ -15,7 +18,8 @@ internal sealed record PairedRates(Pair[] Pairs, int Empty, RateTerms Set, RateT
     /// <summary>The difference of a worst-case pair of runs, in the other set's favour.</summary>
     public double Max => Set.Max - Other.Min;
 
-    /// <summary>Pairs two sets. If all their runs are identical, the differences are exactly 0, despite any censoring.</summary>
+    /// <summary>Pairs two sets. If all their runs are identical, the differences are exactly 0, despite any
+    /// censoring.</summary>
     public static PairedRates Of(SetSample set, SetSample other, string metric)
     {
         (Measurement Own, Measurement Theirs)[] common = [.. RatioOfSums.Counted(set.Runs, metric)

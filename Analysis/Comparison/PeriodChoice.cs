@@ -4,7 +4,8 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Chooses the metrics by period that a comparison of sets judges.</summary>
-/// <remarks>Disturbances divide a run into the periods before, during, recovery and after. A latency over the whole run would mostly show how much of the run was disturbed, so sets are ranked by period.</remarks>
+/// <remarks>Disturbances divide a run into the periods before, during, recovery and after. A latency over the whole run
+/// would mostly show how much of the run was disturbed, so sets are ranked by period.</remarks>
 /// <param name="whole">The comparison of the whole-run metrics.</param>
 internal sealed class PeriodChoice(StudyComparison whole)
 {
@@ -24,14 +25,16 @@ internal sealed class PeriodChoice(StudyComparison whole)
         : [.. whole.Deciding.Select(compared => compared.Metric.Name).Where(criteria.RanksByPeriod)
             .Where(latency => !disturbed.Any(run => run.IsBiased(latency)))];
 
-    /// <summary>Contains true if some two sets have disturbances of different lengths, and false if some two have equal ones.</summary>
+    /// <summary>Contains true if some two sets have disturbances of different lengths, and false if some two have equal
+    /// ones.</summary>
     private HashSet<bool> AreUnequal => field ??= disturbed is [] ? [] :
     [
         .. whole.Groups.SelectMany((set, index) =>
             whole.Groups.Skip(index + 1).Select(other => UnequalDisturbances.Differ(set, other))),
     ];
 
-    /// <summary>The metrics that rank the sets: the primary latencies after the recovery, also during a disturbance that several sets share, and the periods that the scenario names.</summary>
+    /// <summary>The metrics that rank the sets: the primary latencies after the recovery, also during a disturbance
+    /// that several sets share, and the periods that the scenario names.</summary>
     public MetricDefinition[] Ranking()
     {
         bool isShared = whole.Groups.Select(PlanOf).OfType<string>().CountBy(plan => plan).Any(same => same.Value > 1);
@@ -69,7 +72,8 @@ internal sealed class PeriodChoice(StudyComparison whole)
             .Union(named.Where(RunPeriods.Has).Select(MetricCatalogue.Named));
     }
 
-    /// <summary>Whether a metric covers a disturbance that two sets do not share, so that it shows the cost of a set's own change.</summary>
+    /// <summary>Whether a metric covers a disturbance that two sets do not share, so that it shows the cost of a set's
+    /// own change.</summary>
     public static bool IsCostOfChange(MetricDefinition metric, SetSample set, SetSample other) =>
         PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.Worst }
         && PlanOf(set)?.Equals(PlanOf(other)) is not true;
@@ -87,7 +91,8 @@ internal sealed class PeriodChoice(StudyComparison whole)
     private static string? PlanOf(SetSample set) =>
         set.Runs.FirstOrDefault(run => run.Periods is { HasDuring: true })?.Periods!.Plan;
 
-    /// <summary>A metric, its replacement over the worst two minutes, or both. The replacement is for pairs of sets whose disturbances differ in length.</summary>
+    /// <summary>A metric, its replacement over the worst two minutes, or both. The replacement is for pairs of sets
+    /// whose disturbances differ in length.</summary>
     private MetricDefinition[] Undiluted(MetricDefinition metric)
     {
         if (UnequalDisturbances.FindReplacement(metric) is not { } worst || !AreUnequal.Contains(true)) return [metric];

@@ -4,7 +4,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Estimates the <see cref="RateMetrics"/>, such as divergences per restart: all runs' events divided by all their cases.</summary>
+/// <summary>Estimates the <see cref="RateMetrics"/>, such as divergences per restart: all runs' events divided by all
+/// their cases.</summary>
 internal static class RatioOfSums
 {
     /// <summary>Whether a run's own rate is only a lower bound.</summary>

@@ -11,7 +11,9 @@ internal readonly record struct RealLength(CensoredValue Seconds, bool IsUnderst
 
 /// <summary>Converts the stalls of a compressed run to real time.</summary>
 /// <remarks>
-/// Compression shortens only the operators' waits, so a stall grows by what they lost: real = simulated − simulated wait + real wait. No exact rule exists for timeouts that back off while consensus nodes are offline, nor for an overlap of waits that were compressed less than the schedule. Neither is stretched, and the result is a lower bound.
+/// Compression shortens only the operators' waits, so a stall grows by what they lost: real = simulated − simulated
+/// wait + real wait. No exact rule exists for timeouts that back off while consensus nodes are offline, nor for an
+/// overlap of waits that were compressed less than the schedule. Neither is stretched, and the result is a lower bound.
 /// </remarks>
 internal static class RealLengths
 {
@@ -44,7 +46,8 @@ internal static class RealLengths
     public static bool MayHideBackOff(Measurement run) => run.Clock is { } clock && HealthIndicators.Compute(run).Waits
         .Any(wait => wait.Effect is WaitEffect.BacksOff && clock.Shortens(wait.Kind));
 
-    /// <summary>The real seconds that compression cut from a spork's preparation. A pause's budget holds only its simulated length.</summary>
+    /// <summary>The real seconds that compression cut from a spork's preparation. A pause's budget holds only its
+    /// simulated length.</summary>
     private static double CutFromPreparation(Measurement run, Stall stall)
     {
         if (run is not { Clock: { } clock, Health: { } health } || stall.During is not { } during) return 0;

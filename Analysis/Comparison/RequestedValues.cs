@@ -5,7 +5,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Measures the metrics that a run has only if its scenario names them: the divergence rates, and the counts per upgrade.</summary>
+/// <summary>Measures the metrics that a run has only if its scenario names them: the divergence rates, and the counts
+/// per upgrade.</summary>
 internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceWindow window)
 {
     private readonly CountedRun counted = CountedRun.Of(run, plan, window);
@@ -39,12 +40,14 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
             return [new MetricValue(metric.Name, (double)count.Events / Math.Max(1, count.Total))];
         int nodes = plan.Nodes.Count(node => node.Role == Role.Execution);
         if (UpgradeCounts.Count(counted, metric, nodes, IsRuledOut(metric.Name)) is not { } entry) return [];
-        // Only a halt censors the value here. A node that was still to return must fail no expectation, so CensoredValues marks that bound where it matters.
+        // Only a halt censors the value here. A node that was still to return must fail no expectation, so
+        // CensoredValues marks that bound where it matters.
         return [new MetricValue(metric.Name, entry.Value.Value,
             counted.IsCutShort ? entry.Value.Censoring : CensoringKind.None)];
     }
 
-    /// <summary>Whether the plan rules out every divergence that a metric counts, and the run does not contradict that.</summary>
+    /// <summary>Whether the plan rules out every divergence that a metric counts, and the run does not contradict
+    /// that.</summary>
     private bool IsRuledOut(string metric)
     {
         if (RateMetrics.Find(metric) is { } rate)

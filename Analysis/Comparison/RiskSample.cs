@@ -3,14 +3,16 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The inputs of the formula for a rejoining node's risk, without time compression: what the release of a height-coordinated upgrade changes, and the chain's rate and load.</summary>
+/// <summary>The inputs of the formula for a rejoining node's risk, without time compression: what the release of a
+/// height-coordinated upgrade changes, and the chain's rate and load.</summary>
 /// <param name="Share">The share of changed chunks.</param>
 /// <param name="SystemShare">The same for the system chunk, of which every block has one.</param>
 /// <param name="BlockSeconds">The target view time.</param>
 /// <param name="Load">Transactions per thousand seconds, which set the number of chunks.</param>
 internal sealed record RealChange(double Share, double SystemShare, double BlockSeconds, long Load);
 
-/// <summary>A start at which a node ran the new image on blocks from before the activation, and how far behind it was.</summary>
+/// <summary>A start at which a node ran the new image on blocks from before the activation, and how far behind it
+/// was.</summary>
 /// <param name="SecondsBehind">The real blocks up to the activation height that it had not yet executed with this
 /// image, at the target view time.</param>
 internal sealed record ExposedStart(WindowedCase Start, double SecondsBehind)

@@ -14,7 +14,8 @@ internal sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, Si
     /// </summary>
     public static readonly SimDuration Settling = SimDuration.FromSeconds(120);
 
-    /// <summary>The longest period before a rollout: the reference is the network just before it, and not its whole past. The length is a convention.</summary>
+    /// <summary>The longest period before a rollout: the reference is the network just before it, and not its whole
+    /// past. The length is a convention.</summary>
     private static readonly SimDuration LongestBefore = SimDuration.FromSeconds(300);
 
     /// <summary>
@@ -129,7 +130,8 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
             GrowingRuns = trends.Count(value => value >= MinTrend),
         };
 
-        // A lag that still grows, or a stall of sealing, makes the value a lower bound, and a shrinking lag an upper one.
+        // A lag that still grows, or a stall of sealing, makes the value a lower bound, and a shrinking lag an upper
+        // one.
         CensoringKind OfSealing(Measurement run)
         {
             if (trend > 0 || run.UnsealedSince < periods.AfterUntil) return CensoringKind.AtLeast;

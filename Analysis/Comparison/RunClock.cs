@@ -8,7 +8,8 @@ namespace FlowSim.Analysis.Comparison;
 /// <remarks>
 /// Operators' schedules are compressed evenly, so most times are multiplied by the factor. The protocol is not: a stall
 /// takes its real length, and the blocks around an upgrade height may run in real time. After such a period the clock
-/// jumps to the operators' schedule again, so that it shifts no later event. The result is a piecewise linear map from simulated to real time, through points called knots.
+/// jumps to the operators' schedule again, so that it shifts no later event. The result is a piecewise linear map from
+/// simulated to real time, through points called knots.
 /// </remarks>
 internal sealed class RunClock
 {
@@ -109,7 +110,8 @@ internal sealed class RunClock
             : from.Real + (to.Real - from.Real) * (at - from.Simulated) / (to.Simulated - from.Simulated);
     }
 
-    /// <summary>Knots that give overlapping periods their real lengths. The shortest are stretched first, as one wait may lie within several stalls.</summary>
+    /// <summary>Knots that give overlapping periods their real lengths. The shortest are stretched first, as one wait
+    /// may lie within several stalls.</summary>
     private static Knot[] Stretched((Outage During, double Real)[] periods)
     {
         (double From, double Until, double Real)[] spans =

@@ -113,7 +113,8 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
             UnreadableMessages = kind is HaltKind.ExecutionFork ? 0 : UnreadableIn(stall.Run),
         };
 
-    /// <summary>The kind of a halt that ended the run. An execution fork and a full seal pool are kinds of their own.</summary>
+    /// <summary>The kind of a halt that ended the run. An execution fork and a full seal pool are kinds of their
+    /// own.</summary>
     private static HaltKind KindAtEnd(RunStall halt)
     {
         if (halt.Stage is not StalledStage.Finalization) return KindOf(halt);
@@ -140,7 +141,8 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         return atEnd ?? OngoingAt(run, end);
     }
 
-    /// <summary>The stall of finalization or sealing that is ongoing at a time, and old enough to be a halt. A younger one counts if execution has stalled for that long, which stops sealing a little later.</summary>
+    /// <summary>The stall of finalization or sealing that is ongoing at a time, and old enough to be a halt. A younger
+    /// one counts if execution has stalled for that long, which stops sealing a little later.</summary>
     private static RunStall? OngoingAt(Measurement run, SimTime at)
     {
         // The enum has finalization before sealing, which cannot advance without it.

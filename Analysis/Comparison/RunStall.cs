@@ -17,14 +17,17 @@ internal enum StallEnding : byte
 }
 
 /// <summary>One stall of a run, in real time, with its cause and its classification.</summary>
-/// <remarks>A stall is a halt if it needed a repair or ended the run, an outage if it lasted a minute longer than planned, and otherwise a planned pause or a short stall. <see cref="RunStalls"/> lists and classifies them.</remarks>
+/// <remarks>A stall is a halt if it needed a repair or ended the run, an outage if it lasted a minute longer than
+/// planned, and otherwise a planned pause or a short stall. <see cref="RunStalls"/> lists and classifies
+/// them.</remarks>
 /// <param name="Simulated">The period as it was recorded.</param>
 internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding Ending)
 {
     /// <summary>The real seconds from which a stall is an outage.</summary>
     public static readonly double Minute = EndedOutages.Shortest.TotalSeconds;
 
-    /// <summary>The allowance beyond a planned length, which ends when the nodes are back: they catch up before a stage resumes.</summary>
+    /// <summary>The allowance beyond a planned length, which ends when the nodes are back: they catch up before a stage
+    /// resumes.</summary>
     private const double SecondsToResume = 20;
 
     public StalledStage Stage => Simulated.Stage;
@@ -32,10 +35,12 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>When it began; null if only its length is stored.</summary>
     public SimTime? Start => Simulated.From is { } from ? RunClock.RealTime(Run, from) : null;
 
-    /// <summary>The length that reports give. For a permanent stall, it is all the real time until the run's end.</summary>
+    /// <summary>The length that reports give. For a permanent stall, it is all the real time until the run's
+    /// end.</summary>
     public RealLength Length => IsPermanent ? RealLengthToEnd() : OwnLength;
 
-    /// <summary>The simulated length, with the operators' waits in it stretched to real time. Thresholds and metrics use this one.</summary>
+    /// <summary>The simulated length, with the operators' waits in it stretched to real time. Thresholds and metrics
+    /// use this one.</summary>
     public RealLength OwnLength { get; } = RealLengths.Compute(Run, Simulated);
 
     /// <summary>Whether it is, or follows, a halt that outlasted all that operators did until the run ended.</summary>
@@ -47,7 +52,8 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>The stall's cause; null if none was identified or stored.</summary>
     public Blocker? Cause => (OfExecution ?? Disruption)?.Obstacle;
 
-    /// <summary>For a stall of execution, the disruption with its own cause: execution may stop for one reason while sealing waits for an earlier block for another.</summary>
+    /// <summary>For a stall of execution, the disruption with its own cause: execution may stop for one reason while
+    /// sealing waits for an earlier block for another.</summary>
     private Disruption? OfExecution =>
         Stage is StalledStage.Execution ? Disruption?.OfExecution?.FirstOrDefault(CoversMiddle) : null;
 
@@ -61,7 +67,8 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>The more severe symptom that explains it; null for none.</summary>
     public SymptomKind? Follows { get; init; }
 
-    /// <summary>Whether the stall is among those of the run's <see cref="Health"/>, which alone know how much of a stall was planned.</summary>
+    /// <summary>Whether the stall is among those of the run's <see cref="Health"/>, which alone know how much of a
+    /// stall was planned.</summary>
     public bool IsInHealth { get; init; }
 
     public bool IsOpen => Ending is StallEnding.Open;

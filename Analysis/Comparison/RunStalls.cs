@@ -6,8 +6,10 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Lists a run's stalls, and decides which are halts and which only follow from another. Every report of a stall is a filter on this list.</summary>
-/// <remarks>A halt is a stall of finalization or sealing that needed a repair, or lasts to the end of the run (is open). An outage is a stall that lasts a real minute beyond its plan.</remarks>
+/// <summary>Lists a run's stalls, and decides which are halts and which only follow from another. Every report of a
+/// stall is a filter on this list.</summary>
+/// <remarks>A halt is a stall of finalization or sealing that needed a repair, or lasts to the end of the run (is
+/// open). An outage is a stall that lasts a real minute beyond its plan.</remarks>
 internal static class RunStalls
 {
     /// <summary>The age from which a stall that has not ended counts as a halt in a run with an upgrade. Shorter ones
@@ -75,7 +77,8 @@ internal static class RunStalls
     {
         if (stall.IsHalt || stall.Follows is not null) return false;
         if (stall.IsOutage) return true;
-        // A long disruption of collection is a stall only if the health shows that transactions waited. Nor is an unavailable access node one, as others may serve.
+        // A long disruption of collection is a stall only if the health shows that transactions waited. Nor is an
+        // unavailable access node one, as others may serve.
         if (stall.Stage is StalledStage.Collection)
         {
             return stall.IsInHealth || (stall.Length.Seconds.Value < RunStall.Minute
@@ -100,11 +103,13 @@ internal static class RunStalls
         });
     }
 
-    /// <summary>Whether a stall is a halt that lasts to the end, or an open outage beside one. Any other open stall may be a few timeouts that the run's end cut short, which compression does not shorten.</summary>
+    /// <summary>Whether a stall is a halt that lasts to the end, or an open outage beside one. Any other open stall may
+    /// be a few timeouts that the run's end cut short, which compression does not shorten.</summary>
     private static bool IsPermanent(RunStall stall, RunStall[] all) =>
         CensorsMetrics(stall) || (stall is { IsOpen: true, IsOutage: true } && all.Any(CensorsMetrics));
 
-    /// <summary>Whether a stall is a halt. Sealing stalls whenever finalization halts, which is no second halt.</summary>
+    /// <summary>Whether a stall is a halt. Sealing stalls whenever finalization halts, which is no second
+    /// halt.</summary>
     private static bool IsHalt(RunStall stall, RunStall[] all)
     {
         if (!stall.CanHalt || stall.Ending is StallEnding.Resumed) return false;

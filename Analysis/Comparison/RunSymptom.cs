@@ -48,7 +48,8 @@ internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom>
 
     public bool FollowsDivergence => Each.All(symptom => symptom.FollowsDivergence);
 
-    /// <summary>Whether a table can leave it out as a consequence. Unsealed transactions are implied only by a halt, as a stall that ends says little about how many it cost.</summary>
+    /// <summary>Whether a table can leave it out as a consequence. Unsealed transactions are implied only by a halt, as
+    /// a stall that ends says little about how many it cost.</summary>
     public bool IsImplied => IsConsequence
         && (Kind is not SymptomKind.UnsealedTransactions || Each.All(symptom => Harm.Halt.IsIn(symptom.Run)));
 }

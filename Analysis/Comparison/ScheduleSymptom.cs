@@ -5,10 +5,13 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Decides whether a run is off its epoch schedule.</summary>
-/// <remarks>There are two signs. The drift is the share by which views miss their target while cruise control is saturated. The error is how late the run ends in true time, and counts only if the drift could not be judged. An error from wrong clocks always counts, as no drift shows it.</remarks>
+/// <remarks>There are two signs. The drift is the share by which views miss their target while cruise control is
+/// saturated. The error is how late the run ends in true time, and counts only if the drift could not be judged. An
+/// error from wrong clocks always counts, as no drift shows it.</remarks>
 internal static class ScheduleSymptom
 {
-    /// <summary>The symptom of being off schedule; null for none. A halt, or a stall that made the run late, makes it a consequence.</summary>
+    /// <summary>The symptom of being off schedule; null for none. A halt, or a stall that made the run late, makes it a
+    /// consequence.</summary>
     /// <param name="moreSevere">The run's other symptoms.</param>
     /// <param name="setDrifts">False if the set's other runs make up the time that this one lost.</param>
     public static RunSymptom? Detect(Measurement run, Health health, List<RunSymptom> moreSevere, bool setDrifts)

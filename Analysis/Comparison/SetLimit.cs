@@ -3,7 +3,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A bound that a scenario puts on its parameter sets: a limit, which rules out the sets that break it, or an expectation.</summary>
+/// <summary>A bound that a scenario puts on its parameter sets: a limit, which rules out the sets that break it, or an
+/// expectation.</summary>
 /// <param name="Limit">The limit on a value or a difference.</param>
 /// <param name="Than">The set whose value is subtracted first, paired by seed; null for none.</param>
 /// <param name="In">The conditions under which the limit applies; empty for all, including the base case.</param>
@@ -18,7 +19,8 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
     /// <summary>The only set that it applies to; null for all.</summary>
     internal string? Set { get; init; }
 
-    /// <summary>If the bound names one line of a sweep, the sets that it judges, each with its reference set; otherwise null.</summary>
+    /// <summary>If the bound names one line of a sweep, the sets that it judges, each with its reference set; otherwise
+    /// null.</summary>
     internal IReadOnlyDictionary<string, string?>? Pairs { get; init; }
 
     /// <summary>Whether the difference from <see cref="Than"/> is a share of that set's value.</summary>
@@ -32,7 +34,8 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
         IsRelative ? Limit.Metric with { Unit = "share", Decimals = 4 } : Limit.Metric;
 
     /// <summary>Whether the limit applies under a condition, or a comma-separated combination of conditions.</summary>
-    /// <remarks>Expectations follow the same rule. A changed assumption or input beside the condition makes no difference.</remarks>
+    /// <remarks>Expectations follow the same rule. A changed assumption or input beside the condition makes no
+    /// difference.</remarks>
     public bool HoldsIn(string condition) => !NotIn.Contains(condition)
         && (In.Count == 0 || VariantPart.Decode(condition).Any(part => In.Contains(part.Text)));
 

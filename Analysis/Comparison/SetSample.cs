@@ -81,7 +81,8 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
     /// <summary>The number of execution nodes; null if it is not stored.</summary>
     internal int? ExecutionNodes => Runs.Max(run => run.Extent?.ExecutionNodes);
 
-    /// <summary>How many execution nodes can diverge in each run, if the plan rules that out for the others; otherwise null.</summary>
+    /// <summary>How many execution nodes can diverge in each run, if the plan rules that out for the others; otherwise
+    /// null.</summary>
     internal int? Exposable { get; } =
         ExposableNodes.Common(Runs.Where(run => run.Extent is not null).Select(run => run.ExposableNodes));
 

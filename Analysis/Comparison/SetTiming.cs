@@ -4,7 +4,8 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A set's timing inputs. Some metrics merely reflect them: the mean view time, for example, follows the target.</summary>
+/// <summary>A set's timing inputs. Some metrics merely reflect them: the mean view time, for example, follows the
+/// target.</summary>
 internal sealed record SetTiming(SimDuration TargetView, Parameters Parameters)
 {
     /// <summary>The view time that the set asks for, in seconds.</summary>

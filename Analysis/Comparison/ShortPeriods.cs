@@ -23,7 +23,8 @@ internal static class ShortPeriods
         return isExplained ? VerdictKind.Incomplete : verdict.Verdict;
     }
 
-    /// <summary>How much more the leading set's period may understate the quantile than its rival's, if both really have the rival's distribution.</summary>
+    /// <summary>How much more the leading set's period may understate the quantile than its rival's, if both really
+    /// have the rival's distribution.</summary>
     private static double Allowance(PeriodMetric tail, SetSample leader, SetSample rival)
     {
         LatencyTail ownTail = new(tail, tail.Period, leader.Runs), theirs = new(tail, tail.Period, rival.Runs);

@@ -10,14 +10,16 @@ namespace FlowSim.Analysis.Comparison;
 /// then have longer stalls.</param>
 internal sealed record ShortTail(double Waits, double? NeededSeconds)
 {
-    /// <summary>The independent waits beyond a quantile that suffice to estimate it. Chosen on runs of 2 to 90 min, with 0 to 25% of 20 nodes offline. It marks every p99 there that is over 5% below its value at 90 min.</summary>
+    /// <summary>The independent waits beyond a quantile that suffice to estimate it. Chosen on runs of 2 to 90 min,
+    /// with 0 to 25% of 20 nodes offline. It marks every p99 there that is over 5% below its value at 90 min.</summary>
     private const double EnoughWaits = 5;
 
     /// <summary>The factor by which longer runs may raise the quantile, if the short ones expect a wait beyond it.
     /// </summary>
     private const double Growth = 2;
 
-    /// <summary>How far some runs fall short for a metric; null if they are long enough, or the rule does not apply.</summary>
+    /// <summary>How far some runs fall short for a metric; null if they are long enough, or the rule does not
+    /// apply.</summary>
     public static ShortTail? Of(string metric, IReadOnlyList<Measurement> runs)
     {
         if (LatencyTail.Of(metric, runs) is not { } tail) return null;

@@ -4,8 +4,10 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Keeps a comparison from favouring a set whose finality latency is lower only because its network is slower.</summary>
-/// <remarks>Cruise control fixes when a block is published. A slower leader fills it later, so its contents wait less. A network is slower if its protocol runtime, the view time without the publication delay, is longer.</remarks>
+/// <summary>Keeps a comparison from favouring a set whose finality latency is lower only because its network is
+/// slower.</summary>
+/// <remarks>Cruise control fixes when a block is published. A slower leader fills it later, so its contents wait less.
+/// A network is slower if its protocol runtime, the view time without the publication delay, is longer.</remarks>
 internal static class SlowerNetworks
 {
     private static readonly string[] Lowered =
@@ -21,7 +23,8 @@ internal static class SlowerNetworks
 
     public static bool CanLower(string metric) => Lowered.Contains(PeriodMetrics.Plain(metric));
 
-    /// <summary>Marks a comparison in which the slower network has the lower latency, and turns a significant verdict into "differs".</summary>
+    /// <summary>Marks a comparison in which the slower network has the lower latency, and turns a significant verdict
+    /// into "differs".</summary>
     public static PairedVerdict Reserved(
         PairedVerdict verdict, MetricDefinition metric, SetSample set, SetSample reference, Criteria criteria)
     {
@@ -63,7 +66,8 @@ internal static class SlowerNetworks
         if (longer?.Value > Resolution) return true;
         if (PeriodMetrics.Find(latency.Name) is not { Period: var period }) return false;
 
-        // The runtime covers the whole run, which dilutes a disturbance. Within one period, a slower network shows as a shorter publication delay.
+        // The runtime covers the whole run, which dilutes a disturbance. Within one period, a slower network shows as a
+        // shorter publication delay.
         if (period is not Period.After && longer is not { Value: > 0 }) return false;
         return Change(other, set, PeriodMetrics.In(PublicationDelays.P50.Name, period))?.Value > Resolution;
     }

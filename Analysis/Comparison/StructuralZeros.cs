@@ -124,7 +124,8 @@ internal sealed class StructuralZeros
     private bool IsDisturbed =>
         run is not { NodeFaults.Count: 0, LinkFaults.Count: 0, Liars.Count: 0, Outages: null };
 
-    /// <summary>Whether the new image can be on a node's disk before its planned switch, so that any restart runs it.</summary>
+    /// <summary>Whether the new image can be on a node's disk before its planned switch, so that any restart runs
+    /// it.</summary>
     private bool IsStaged => upgrade.Acts.Any(act => act is OperatorAct.Stage or OperatorAct.ForgetMigration
             && Has(act.Nodes))
         || upgrade.Rollouts.Any(rollout => (!rollout.Restarts || rollout.Lead > SimDuration.Zero) && Has(rollout.Nodes))

@@ -3,11 +3,14 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <content>The verdicts on the share of runs with a divergence. The comparison's main part is in StudyComparison.cs.</content>
+/// <content>The verdicts on the share of runs with a divergence. The comparison's main part is in
+/// StudyComparison.cs.</content>
 internal sealed partial record StudyComparison
 {
-    /// <summary>Compares all pairs of sets in the share of runs with a divergence. Unless that is a primary metric, it gets hypothesis families of its own, and so changes no other p-value.</summary>
-    /// <remarks>The pairs of one strategy are adjusted for multiple testing among themselves, so that another strategy moves none of their verdicts. The other pairs are adjusted among all.</remarks>
+    /// <summary>Compares all pairs of sets in the share of runs with a divergence. Unless that is a primary metric, it
+    /// gets hypothesis families of its own, and so changes no other p-value.</summary>
+    /// <remarks>The pairs of one strategy are adjusted for multiple testing among themselves, so that another strategy
+    /// moves none of their verdicts. The other pairs are adjusted among all.</remarks>
     /// <param name="counts">Whether each counted run diverged.</param>
     /// <param name="strategies">Each set's strategy.</param>
     internal ComparedMetric DivergedRuns(IReadOnlyDictionary<RunKey, RateCount> counts, string[] strategies)

@@ -4,7 +4,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <content>The verdicts on the periods of disturbed runs: before, during, recovery and after. A primary latency over the whole run mixes these (it is pooled), so its periods rank the sets instead. The comparison's main part is in StudyComparison.cs.</content>
+/// <content>The verdicts on the periods of disturbed runs: before, during, recovery and after. A primary latency over
+/// the whole run mixes these (it is pooled), so its periods rank the sets instead. The comparison's main part is in
+/// StudyComparison.cs.</content>
 internal sealed partial record StudyComparison
 {
     /// <summary>The metrics that rank the sets.</summary>
@@ -59,7 +61,8 @@ internal sealed partial record StudyComparison
         ComparedMetric[] metrics =
             [.. Metrics.Select(compared => compared with { IsPooled = IsPooled(compared.Metric.Name) })];
         Criteria criteria = choice.ExtendCriteria();
-        // The ranking metrics are now the primary ones that no period replaces, and the ranking periods. Those periods are compared between all pairs of sets, and the others only with the baseline.
+        // The ranking metrics are now the primary ones that no period replaces, and the ranking periods. Those periods
+        // are compared between all pairs of sets, and the others only with the baseline.
         Differences[][][] kept = [.. whole.Take(Decisive).Where((_, i) => !metrics[i].IsPooled)];
         Differences[][][] differences = [.. added.Select((metric, i) =>
             Between(Groups, metric, criteria, i < ranking.Length ? Math.Max(1, Groups.Length - 1) : 1))];

@@ -3,7 +3,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <content>The reservations: rules that withhold a statistically significant verdict because it would mislead. The better-looking set may have stalled longer, ended before its restarts, had a shorter period, or be the slower network. The comparison's main part is in StudyComparison.cs.</content>
+/// <content>The reservations: rules that withhold a statistically significant verdict because it would mislead. The
+/// better-looking set may have stalled longer, ended before its restarts, had a shorter period, or be the slower
+/// network. The comparison's main part is in StudyComparison.cs.</content>
 internal sealed partial record StudyComparison
 {
     /// <summary>Withholds the verdicts that would mislead, and marks the pairs that no test can rank.</summary>
@@ -89,7 +91,8 @@ internal sealed partial record StudyComparison
         return index >= 0 && Deciding.Any(metric => Groups[index].Escapes(metric.Metric));
     }
 
-    /// <summary>Whether a set cannot be compared in a metric, because its nodes return at another time than the rules change.</summary>
+    /// <summary>Whether a set cannot be compared in a metric, because its nodes return at another time than the rules
+    /// change.</summary>
     internal bool IsUnranked(string set, ComparedMetric metric)
     {
         int index = IndexOf(set);

@@ -31,7 +31,8 @@ internal sealed record PairedVerdict(SetEstimate Figure, Estimate? Difference, P
     /// difference to test.</summary>
     internal bool IsUnpaired { get; init; }
 
-    /// <summary>Whether one of the sets overrides what the condition or variant changes, so that they are not compared.</summary>
+    /// <summary>Whether one of the sets overrides what the condition or variant changes, so that they are not
+    /// compared.</summary>
     internal bool IsUntested { get; init; }
 
     /// <summary>Whether the two sets have the same runs whatever the seed, so that more seeds add nothing.</summary>
@@ -140,7 +141,10 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
 }
 
 /// <summary>A study with verdicts on its differences; the first set is the baseline.</summary>
-/// <remarks><see cref="Of"/> pairs the sets' runs by seed in every metric, adjusts all tests together, and judges each pair. The other parts of this type withhold misleading verdicts (Reservations), add the periods of disturbed runs (Periods), and compare the runs with a divergence (DivergedRuns). <see cref="NextSeeds"/> says whether more seeds would help.</remarks>
+/// <remarks><see cref="Of"/> pairs the sets' runs by seed in every metric, adjusts all tests together, and judges each
+/// pair. The other parts of this type withhold misleading verdicts (Reservations), add the periods of disturbed runs
+/// (Periods), and compare the runs with a divergence (DivergedRuns). <see cref="NextSeeds"/> says whether more seeds
+/// would help.</remarks>
 /// <param name="Metrics">Every metric of the catalogue, and the main latencies by period. Those that rank the sets
 /// come first.</param>
 /// <param name="Decisive">The number of metrics that rank the sets: the primary ones, or in disturbed runs their

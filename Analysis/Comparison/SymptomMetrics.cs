@@ -3,8 +3,10 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Makes expectations and limits on the metrics that count symptoms agree with the symptoms in the answer.</summary>
-/// <remarks>For example, the metric <c>halted</c> counts only halts in the observation window, but a limit of 0 on it must also fail for a later halt. Only the judged value changes; the reported metric keeps its own.</remarks>
+/// <summary>Makes expectations and limits on the metrics that count symptoms agree with the symptoms in the
+/// answer.</summary>
+/// <remarks>For example, the metric <c>halted</c> counts only halts in the observation window, but a limit of 0 on it
+/// must also fail for a later halt. Only the judged value changes; the reported metric keeps its own.</remarks>
 internal static class SymptomMetrics
 {
     private static readonly Dictionary<string, SymptomKind[]> OfWindow = new()
@@ -49,7 +51,8 @@ internal static class SymptomMetrics
     public static IReadOnlyList<SharedSymptom> SymptomsIn(this Limit limit, IReadOnlyList<Measurement> runs) =>
         limit.IsOnSymptoms() ? Symptoms.Shared(runs.SelectMany(Symptoms.InSet), runs.Count) : [];
 
-    /// <summary>A copy of a run in which a limit's metric has the value to judge. A run that lacks the metric still lacks it.</summary>
+    /// <summary>A copy of a run in which a limit's metric has the value to judge. A run that lacks the metric still
+    /// lacks it.</summary>
     public static Measurement Judged(this Limit limit, Measurement run)
     {
         string name = limit.Metric.Name;

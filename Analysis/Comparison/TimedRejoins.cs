@@ -5,8 +5,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The returns of nodes from an outage that is timed to end at the planned activation (<c>every: upgrade</c>), in one strategy or parameter set.</summary>
-/// <param name="IsMistimed">True for a rolling upgrade, which has no activation time at which outages could end.</param>
+/// <summary>The returns of nodes from an outage that is timed to end at the planned activation (<c>every: upgrade</c>),
+/// in one strategy or parameter set.</summary>
+/// <param name="IsMistimed">True for a rolling upgrade, which has no activation time at which outages could
+/// end.</param>
 /// <param name="OldBlocks">The median number of real blocks under the old rules that a returning execution node had
 /// yet to execute; null if the rules changed in no run with such a return.</param>
 internal sealed record TimedRejoins(bool IsMistimed, long? OldBlocks)

@@ -4,10 +4,13 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Keeps a set from winning a comparison because its disturbance is longer. A longer disturbance may include more healthy time, which lowers its latency quantiles. So two such sets are compared by their worst two minutes instead.</summary>
+/// <summary>Keeps a set from winning a comparison because its disturbance is longer. A longer disturbance may include
+/// more healthy time, which lowers its latency quantiles. So two such sets are compared by their worst two minutes
+/// instead.</summary>
 internal static class UnequalDisturbances
 {
-    /// <summary>The share by which two lengths may differ and count as equal. The same rollout varies by less between parameter sets.</summary>
+    /// <summary>The share by which two lengths may differ and count as equal. The same rollout varies by less between
+    /// parameter sets.</summary>
     private const double Tolerance = 0.1;
 
     /// <summary>The metric that replaces one that a longer disturbance dilutes; null for any other.</summary>
@@ -35,7 +38,8 @@ internal static class UnequalDisturbances
 /// <summary>For how long a set's typical run has a temporary disturbance, and how many faults it has.</summary>
 internal readonly record struct DisturbedTime(double Seconds, int Faults)
 {
-    /// <summary>The disturbed time of some runs; null without temporary disturbances, or if their records lack the worst two minutes to compare instead.</summary>
+    /// <summary>The disturbed time of some runs; null without temporary disturbances, or if their records lack the
+    /// worst two minutes to compare instead.</summary>
     public static DisturbedTime? Of(IEnumerable<Measurement> runs)
     {
         RunPeriods[] disturbed = [.. runs.Where(run => !run.Lacks(NotStored.WorstPeriod))

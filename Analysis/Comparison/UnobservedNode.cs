@@ -4,7 +4,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A node whose return the run did not see to its end: it was still offline, loading its state, or executing the old blocks that it had missed. It might have diverged in a longer run.</summary>
+/// <summary>A node whose return the run did not see to its end: it was still offline, loading its state, or executing
+/// the old blocks that it had missed. It might have diverged in a longer run.</summary>
 /// <param name="Case">The case that its return has opened or will open; null for none, or if that is not stored.
 /// </param>
 internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, DivergenceCase? Case)
@@ -121,7 +122,8 @@ internal static class Absences
         return starts is [{ StartedAtSeconds: > 0 }, ..] ? (SimTime.Zero, StopCause.Fault) : null;
     }
 
-    /// <summary>Whether a start counts in a window however late it comes, because the node went offline before the window closed.</summary>
+    /// <summary>Whether a start counts in a window however late it comes, because the node went offline before the
+    /// window closed.</summary>
     /// <remarks>That holds for the return from a fault or an outage. A window with a last height also counts any other
     /// absence that is longer than the follow-up. An ordinary restart belongs to the period in which the node is back.
     /// </remarks>

@@ -4,10 +4,12 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Measures and estimates the counts per upgrade: the execution nodes that diverged, and their starts under the wrong rules (exposed starts).</summary>
+/// <summary>Measures and estimates the counts per upgrade: the execution nodes that diverged, and their starts under
+/// the wrong rules (exposed starts).</summary>
 internal static class UpgradeCounts
 {
-    /// <summary>A run's count, and what it could have risen to if a halt or the run's end hid nodes. Null without execution nodes, or for exposed starts where exposure never ends.</summary>
+    /// <summary>A run's count, and what it could have risen to if a halt or the run's end hid nodes. Null without
+    /// execution nodes, or for exposed starts where exposure never ends.</summary>
     /// <param name="nodes">The number of execution nodes.</param>
     /// <param name="isZero">Whether the plan rules out that any of them diverges.</param>
     public static (CensoredValue Value, double Worst)? Count(CountedRun run,

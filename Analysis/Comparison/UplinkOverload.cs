@@ -4,7 +4,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>If a run's gossip needs more bandwidth than the nodes' uplink, adds that as an overload, and marks the run's latencies as lower bounds.</summary>
+/// <summary>If a run's gossip needs more bandwidth than the nodes' uplink, adds that as an overload, and marks the
+/// run's latencies as lower bounds.</summary>
 /// <remarks>Relayed messages do not queue in the model, so the run itself has no backlog.</remarks>
 internal static class UplinkOverload
 {

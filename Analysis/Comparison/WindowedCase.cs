@@ -51,7 +51,8 @@ internal sealed record WindowedCase(
     /// <summary>Whether the node used the wrong rules in the window, with or without effect.</summary>
     internal bool ExposedInWindow { get; private init; }
 
-    /// <summary>The calculated chance that the case diverges; null if it is unknown, or the node inherited a diverged state.</summary>
+    /// <summary>The calculated chance that the case diverges; null if it is unknown, or the node inherited a diverged
+    /// state.</summary>
     internal CaseRisk? Risk { get; init; }
 
     /// <summary>Why the node diverged; null without a divergence, or if the record does not tell.</summary>
@@ -109,7 +110,9 @@ internal sealed record WindowedCase(
 
     /// <summary>Classifies a run's divergence cases. Nothing after the window's end, or its last block, changes an
     /// outcome, except for a node that was offline then.</summary>
-    /// <remarks>A window ends at a time, or at its last height; the latter is observed until the run ends. A case is awaited if it begins late, but counts because its node went offline in the window. Below, a comparison with a null time is false, so <c>!(end &lt;= t)</c> means "not ended by t".</remarks>
+    /// <remarks>A window ends at a time, or at its last height; the latter is observed until the run ends. A case is
+    /// awaited if it begins late, but counts because its node went offline in the window. Below, a comparison with a
+    /// null time is false, so <c>!(end &lt;= t)</c> means "not ended by t".</remarks>
     /// <param name="plan">Null if it is unknown.</param>
     /// <param name="unobserved">The nodes whose divergence the end of the run censors.</param>
     internal static IEnumerable<WindowedCase> Classify(

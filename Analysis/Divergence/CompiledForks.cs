@@ -58,7 +58,8 @@ internal sealed class CompiledForks
         return true;
     }
 
-    /// <summary>The highest height executed before a time. For the future, it assumes one block per target view time.</summary>
+    /// <summary>The highest height executed before a time. For the future, it assumes one block per target view
+    /// time.</summary>
     private long HeightAt(SimTime time) => executed.Count > 0 && time <= executed[^1]
         ? executed.FindIndex(at => at >= time)
         : long.Max(executed.Count, (long)(time.TotalSeconds / ViewSeconds));

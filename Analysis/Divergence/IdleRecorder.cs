@@ -6,7 +6,8 @@ namespace FlowSim.Analysis.Divergence;
 /// <remarks>
 /// An execution node makes progress by executing a block, any other node by finalizing one. A node that is offline, or
 /// that its operator has stopped, is not stuck. A stuck node exits again after a restart, cannot start, or receives
-/// blocks without progressing. It never resumes before the run ends, although the network progresses. Each idle period is written into the node's divergence cases (its upgrades, restarts, ...) that it overlaps.
+/// blocks without progressing. It never resumes before the run ends, although the network progresses. Each idle period
+/// is written into the node's divergence cases (its upgrades, restarts, ...) that it overlaps.
 /// </remarks>
 internal sealed class IdleRecorder
 {
@@ -133,7 +134,8 @@ internal sealed class IdleRecorder
         return next >= 0 && progress[^1] >= progress[next] + Threshold;
     }
 
-    /// <summary>When a started node can work at the latest. Only a restarted or joining execution node must load its state first.</summary>
+    /// <summary>When a started node can work at the latest. Only a restarted or joining execution node must load its
+    /// state first.</summary>
     private SimTime ReadyAt(int node, SimTime start) => state.RoleOf(node) == Role.Execution && start > SimTime.Zero
         ? SimTime.Max(start + loading, watches[node].ReloadedAt)
         : start;
@@ -162,7 +164,8 @@ internal sealed class IdleRecorder
         }
     }
 
-    /// <summary>Opens an idle period. It is attributed to the node's first case since it last made progress or, without one, to its latest case.</summary>
+    /// <summary>Opens an idle period. It is attributed to the node's first case since it last made progress or, without
+    /// one, to its latest case.</summary>
     /// <param name="caseCount">How many cases the node had when the period began; null if it begins now.</param>
     private void Open(int node, SimTime from, int? caseCount = null)
     {

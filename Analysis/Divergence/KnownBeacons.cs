@@ -4,7 +4,8 @@ using FlowSim.Upgrades;
 namespace FlowSim.Analysis.Divergence;
 
 /// <summary>The version beacons that each node has stored, inferred from its notices.</summary>
-/// <remarks>A version beacon is a service event that lists the heights from which versions are required. An upgrade strategy may make a node's rules depend on the beacons that it knows.</remarks>
+/// <remarks>A version beacon is a service event that lists the heights from which versions are required. An upgrade
+/// strategy may make a node's rules depend on the beacons that it knows.</remarks>
 internal sealed class KnownBeacons
 {
     private readonly BeaconKnowledge knowledge;

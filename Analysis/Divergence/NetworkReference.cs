@@ -8,7 +8,9 @@ namespace FlowSim.Analysis.Divergence;
 /// <para>The reference result of a height is the sealed one. At a height that is never sealed, the largest group of
 /// execution nodes gives the reference. Only results that extend the previous reference qualify, as no other could be
 /// sealed. Only the rules are taken from the reference, so a bug's result stays incorrect.</para>
-/// <para>A height is decided by its seal or by the end of the run. Trace events wait here until every height that they can concern is decided. Throughout, rules are identified by the index of the image that introduced them, so a higher index means newer rules.</para>
+/// <para>A height is decided by its seal or by the end of the run. Trace events wait here until every height that they
+/// can concern is decided. Throughout, rules are identified by the index of the image that introduced them, so a higher
+/// index means newer rules.</para>
 /// </remarks>
 internal sealed class NetworkReference
 {
@@ -127,7 +129,8 @@ internal sealed class NetworkReference
         .Where(group => CouldBeSealed(group.Result, height))
         .MinBy(group => (IsBuggy: HasBug(group), LargestFirst: -group.Members.Count, OldestFirst: group.Rules));
 
-    /// <summary>Whether a result extends the previous reference, and is for the finalized block if there is one.</summary>
+    /// <summary>Whether a result extends the previous reference, and is for the finalized block if there is
+    /// one.</summary>
     private bool CouldBeSealed(ExecutionResult result, ulong height) =>
         (previousReference is null || result.PreviousId == previousReference)
         && finalized.GetValueOrDefault(height, result.BlockId) == result.BlockId;

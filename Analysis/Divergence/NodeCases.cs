@@ -3,8 +3,11 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>Tracks one node's divergence cases: when the node diverges, which case is to blame, and when it is repaired.</summary>
-/// <remarks>A case is an occasion to diverge, such as an upgrade, restart or restore. Fields identify a case by its index in the shared list. A node is exposed while it processes blocks under rules other than the specified ones. A cold bug strikes only in a process's first blocks.</remarks>
+/// <summary>Tracks one node's divergence cases: when the node diverges, which case is to blame, and when it is
+/// repaired.</summary>
+/// <remarks>A case is an occasion to diverge, such as an upgrade, restart or restore. Fields identify a case by its
+/// index in the shared list. A node is exposed while it processes blocks under rules other than the specified ones. A
+/// cold bug strikes only in a process's first blocks.</remarks>
 /// <param name="all">The shared list of all nodes' cases, which this class extends and updates.</param>
 /// <param name="diverged">Called for each new divergence.</param>
 internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<DivergenceCase> diverged)
@@ -100,7 +103,8 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         else if (height > exposure?.Last) EndExposure(at);
         installed.First ??= height;
         if (isInherited) trigger = null;
-        // A node that processes heights from before it got the bug was rewound, and the case that rewound it is to blame.
+        // A node that processes heights from before it got the bug was rewound, and the case that rewound it is to
+        // blame.
         int bugCase = height < installed.First ? causeCase : installed.Case;
         int blamedCase = trigger switch
         {

@@ -9,7 +9,9 @@ namespace FlowSim.Analysis.Divergence;
 /// The observed run state that divergence recorders share. Each notice updates it before they receive the notice; a
 /// node's new image is recorded afterwards.
 /// </summary>
-/// <remarks>It knows which nodes are online with which image, how far the chain has got, and how far each rule change has: its announcement is emitted, then sealed, and the change activates when a block under its rules is finalized.</remarks>
+/// <remarks>It knows which nodes are online with which image, how far the chain has got, and how far each rule change
+/// has: its announcement is emitted, then sealed, and the change activates when a block under its rules is
+/// finalized.</remarks>
 internal sealed class ObservedState
 {
     private static readonly SimDuration OutdatedAfter = SimDuration.FromSeconds(60);
@@ -62,7 +64,8 @@ internal sealed class ObservedState
     /// <summary>How many rule changes have activated: the network has finalized a block under their rules.</summary>
     public int Passed => specification.Changes.Count(change => ProgressOf(change).Passed is not null);
 
-    /// <summary>Like <see cref="Passed"/>, but without compiled-in forks that a release postponed or withdrew.</summary>
+    /// <summary>Like <see cref="Passed"/>, but without compiled-in forks that a release postponed or
+    /// withdrew.</summary>
     internal int Activations =>
         specification.Changes.Count(change => ProgressOf(change).Passed is not null
             && specification.IsActivation(change));

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>A process start whose outcome is still being recorded: its exposure to the wrong rules, its incorrect results, their detection and the repair.</summary>
+/// <summary>A process start whose outcome is still being recorded: its exposure to the wrong rules, its incorrect
+/// results, their detection and the repair.</summary>
 internal sealed class OpenStart(ProcessStart start)
 {
     /// <summary>

@@ -16,7 +16,8 @@ internal sealed class PerformanceRecorder(RunSpec run)
     /// <summary>When each transaction that is not yet sealed, expired or refused was first submitted.</summary>
     private readonly Dictionary<TransactionId, SimTime> submitted = [];
 
-    /// <summary>The consensus committee, without Byzantine twins, for blocks that carry no protocol state to name it.</summary>
+    /// <summary>The consensus committee, without Byzantine twins, for blocks that carry no protocol state to name
+    /// it.</summary>
     private readonly NodeId[] participants = [.. Enumerable.Range(0, run.Nodes.Count)
         .Where(node => run.Nodes[node] is { IsParticipant: true, TwinOf: null }).Select(node => new NodeId(node))];
 

@@ -65,7 +65,8 @@ internal sealed class StageProgress(StageProgress? finality = null)
 
     public StageTimeline Course(string name, SimTime end) => new(name, [.. Standstills(end)], Outages(end));
 
-    /// <summary>For each height whose latency exceeds the normal one by more than the tolerance, the period from when it was due until it was reached.</summary>
+    /// <summary>For each height whose latency exceeds the normal one by more than the tolerance, the period from when
+    /// it was due until it was reached.</summary>
     private IEnumerable<Outage> Delays(SimTime end)
     {
         SimDuration normal = NormalLatency();

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The names of the metrics that a run cannot measure exactly, because time compression simulates the operators' waits shorter than they are.</summary>
+/// <summary>The names of the metrics that a run cannot measure exactly, because time compression simulates the
+/// operators' waits shorter than they are.</summary>
 /// <param name="Unmeasured">The run has no value for these.</param>
 /// <param name="Understated">Their values are lower bounds.</param>
 internal sealed record BiasedMetrics(HashSet<string> Unmeasured, HashSet<string> Understated)
@@ -16,7 +17,8 @@ internal sealed record BiasedMetrics(HashSet<string> Unmeasured, HashSet<string>
         Understated.Contains(metric) || (value > 0 && UnderstatedUnlessZero.Contains(metric));
 
     /// <summary>Marks an uncensored value as a lower bound if it is understated.</summary>
-    /// <remarks>The values stored in a run are not marked, as their censoring tells whether a stall outlasted the run.</remarks>
+    /// <remarks>The values stored in a run are not marked, as their censoring tells whether a stall outlasted the
+    /// run.</remarks>
     public CensoredValue Censor(string metric, CensoredValue value)
     {
         if (value.Censoring is not CensoringKind.None || !Understates(metric, value.Value)) return value;

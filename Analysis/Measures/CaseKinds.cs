@@ -1,6 +1,7 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The properties and wording of a <see cref="CaseKind"/>, a kind of event after which a node may diverge.</summary>
+/// <summary>The properties and wording of a <see cref="CaseKind"/>, a kind of event after which a node may
+/// diverge.</summary>
 /// <param name="IsStart">Whether the case begins with a new process.</param>
 /// <param name="IsRejoin">Whether the node returns to the network, or enters it, without a planned upgrade.</param>
 /// <param name="Recurs">Whether such cases keep occurring at their own rate for as long as a run lasts.</param>

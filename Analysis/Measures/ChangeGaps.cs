@@ -1,6 +1,7 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>How many of a run's nodes missed a live change (a setting changed without a restart), refused one, or lost one in a restart.</summary>
+/// <summary>How many of a run's nodes missed a live change (a setting changed without a restart), refused one, or lost
+/// one in a restart.</summary>
 internal sealed record ChangeGaps(int Missed, int Refused, int Undone)
 {
     /// <summary>The counts as run records store them.</summary>

@@ -111,7 +111,8 @@ internal sealed record Disruption(StalledStage Stage, Outage During, ulong View,
     /// <summary>When the cause was first seen.</summary>
     public SimTime SeenAt { get; init; } = During.From;
 
-    /// <summary>Whether operators had to diagnose an outage during the disruption. A planned pause needs no diagnosis.</summary>
+    /// <summary>Whether operators had to diagnose an outage during the disruption. A planned pause needs no
+    /// diagnosis.</summary>
     public bool WasDiagnosed { get; init; }
 
     /// <summary>The execution stalls with another cause that fell within this disruption; null for none.</summary>

@@ -23,7 +23,8 @@ internal sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, str
     /// <summary>When the node diverged or its next case began; null if neither happened.</summary>
     public SimTime? EndedAt { get; init; }
 
-    /// <summary>The period in which this case made the node use other rules than the specified ones; null if it never did.</summary>
+    /// <summary>The period in which this case made the node use other rules than the specified ones; null if it never
+    /// did.</summary>
     public Outage? Exposure { get; init; }
 
     /// <summary>The divergence attributed to this case; null for none.</summary>
@@ -103,7 +104,8 @@ internal sealed record DivergenceLog(
     /// <summary>The waves of all rollouts, as far as each got.</summary>
     public IReadOnlyList<WavePeriod> Waves { get; init; } = [];
 
-    /// <summary>For each node that was offline at the end of the run, the case that its next start would have opened. These cases never began, so their <see cref="DivergenceCase.BeganAt"/> is zero.</summary>
+    /// <summary>For each node that was offline at the end of the run, the case that its next start would have opened.
+    /// These cases never began, so their <see cref="DivergenceCase.BeganAt"/> is zero.</summary>
     internal IReadOnlyList<DivergenceCase> NextStarts { get; init; } = [];
 
     /// <summary>Distinct nodes that diverged at any time.</summary>

@@ -73,7 +73,8 @@ internal sealed class ExecutedHeights(int node, int image)
         foreach (Point point in all) Append(point);
     }
 
-    /// <summary>Adds a point. It replaces the last point if a straight line to it still passes within the tolerance of all dropped ones.</summary>
+    /// <summary>Adds a point. It replaces the last point if a straight line to it still passes within the tolerance of
+    /// all dropped ones.</summary>
     private void Append(Point next)
     {
         if (ContinuesLine(next)) points.RemoveAt(points.Count - 1);

@@ -2,8 +2,11 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The indicators of whether a run's network worked, whatever the cause. Reports derive a run's symptoms from them.</summary>
-/// <remarks>In order: seals, stalls, transactions, nodes, and the epoch schedule. Times are simulated. Time compression shortens the operators' waits, so a stall that such a wait causes is longer in real time (<see cref="RealClock"/>).</remarks>
+/// <summary>The indicators of whether a run's network worked, whatever the cause. Reports derive a run's symptoms from
+/// them.</summary>
+/// <remarks>In order: seals, stalls, transactions, nodes, and the epoch schedule. Times are simulated. Time compression
+/// shortens the operators' waits, so a stall that such a wait causes is longer in real time
+/// (<see cref="RealClock"/>).</remarks>
 internal sealed record Health
 {
     /// <summary>When the run ended; null if only its values are known.</summary>
@@ -20,13 +23,15 @@ internal sealed record Health
     /// <summary>Each stage's longest stalls that last a minute or more, or might in real time.</summary>
     public IReadOnlyList<Stall> Stalls { get; init; } = [];
 
-    /// <summary>The longest unplanned and the longest planned stall of execution that are too short for <see cref="Stalls"/>. The short stalls of other stages are in <see cref="Measurement.Disruptions"/>.</summary>
+    /// <summary>The longest unplanned and the longest planned stall of execution that are too short for
+    /// <see cref="Stalls"/>. The short stalls of other stages are in <see cref="Measurement.Disruptions"/>.</summary>
     public IReadOnlyList<Stall> ShortStalls { get; init; } = [];
 
     /// <summary>The stalls of sealing in which operators made a repair.</summary>
     public IReadOnlyList<Outage> Repairs { get; init; } = [];
 
-    /// <summary>When a compressed run passed the blocks that it simulates in real time; null without such blocks.</summary>
+    /// <summary>When a compressed run passed the blocks that it simulates in real time; null without such
+    /// blocks.</summary>
     public RealTimeBlocks? RealTimeBlocks { get; init; }
 
     /// <summary>The operators' waits that bear on the real length of stalls and disruptions.</summary>
@@ -70,7 +75,8 @@ internal sealed record Health
     /// <summary>The largest share of an epoch's consensus nodes that lacked its key; null if none did.</summary>
     public KeylessNodes? Keyless { get; init; }
 
-    /// <summary>What became of the nodes that the scenario took offline, added or removed; null if that is not stored.</summary>
+    /// <summary>What became of the nodes that the scenario took offline, added or removed; null if that is not
+    /// stored.</summary>
     public IReadOnlyList<NodeFate>? Nodes { get; init; }
 
     /// <summary>The nodes that stopped working for good while the network stayed live.</summary>
@@ -85,7 +91,8 @@ internal sealed record Health
     /// <summary>The share by which views miss the target while cruise control is saturated; null for none.</summary>
     public double? Drift { get; init; }
 
-    /// <summary>How far the last view is behind the epoch schedule, as a share of the time over which that delay arose. Null if the error is small, or shrinks fast.</summary>
+    /// <summary>How far the last view is behind the epoch schedule, as a share of the time over which that delay arose.
+    /// Null if the error is small, or shrinks fast.</summary>
     public double? ScheduleError { get; init; }
 
     /// <summary>That error in seconds.</summary>
@@ -94,7 +101,8 @@ internal sealed record Health
     /// <summary>Whether wrong clocks explain that error.</summary>
     public bool HasWrongClocks { get; init; }
 
-    /// <summary>The nodes that were offline at the end but would have returned, except those that a fault kept offline.</summary>
+    /// <summary>The nodes that were offline at the end but would have returned, except those that a fault kept
+    /// offline.</summary>
     public IReadOnlyList<AwaitedNode> Awaited { get; init; } = [];
 
     /// <summary>The planned times of the governance transactions that were sent too late to be sealed in the run.
@@ -163,8 +171,10 @@ internal readonly record struct OperatorWait(
 {
     public Outage During => new(From, Until);
 
-    /// <summary>Whether this wait contributes to a stall of its own stage, or of a later stage of the pipeline.</summary>
-    /// <remarks>The first nodes to return may process a block that they already have. That ends one stall and begins another just before the wait is over, so the wait belongs to the stall that is open after 90% of it.</remarks>
+    /// <summary>Whether this wait contributes to a stall of its own stage, or of a later stage of the
+    /// pipeline.</summary>
+    /// <remarks>The first nodes to return may process a block that they already have. That ends one stall and begins
+    /// another just before the wait is over, so the wait belongs to the stall that is open after 90% of it.</remarks>
     public bool BearsOn(StalledStage stage, Outage stall)
     {
         if (Effect is WaitEffect.BacksOff) return During.Overlaps(stall);
@@ -181,12 +191,14 @@ internal readonly record struct LaggingNode(string Name, long Blocks, bool IsWit
 /// <summary>A rollout that waits for a node which does not return.</summary>
 /// <param name="Restarted">How many nodes it has restarted.</param>
 /// <param name="Planned">How many it was to restart.</param>
-/// <param name="IsOver">Whether the awaited node is stuck permanently. Otherwise it works, but falls further behind.</param>
+/// <param name="IsOver">Whether the awaited node is stuck permanently. Otherwise it works, but falls further
+/// behind.</param>
 internal sealed record HeldRollout(string Image, int Restarted, int Planned, bool IsOver);
 
 /// <summary>The real seconds per simulated second in a compressed run.</summary>
 /// <param name="Factor">The factor of the operators' schedule.</param>
-/// <param name="Downtime">The factor of downtimes, which is smaller if compression reached the shortest allowed downtime.</param>
+/// <param name="Downtime">The factor of downtimes, which is smaller if compression reached the shortest allowed
+/// downtime.</param>
 /// <param name="SwapDelay">The factor of swap delays.</param>
 internal sealed record RealClock(int Factor, CensoredValue Downtime, CensoredValue SwapDelay)
 {

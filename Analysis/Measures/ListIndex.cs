@@ -2,8 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>Finds items by key in lists that never change. It indexes each list once, as scanning it for each of a sweep's sets would be slow.</summary>
-/// <remarks>An index lives as long as its list. It is kept outside the records that own the lists: as a field, it would take part in their equality, and be stale after a <c>with</c> that replaces the list.</remarks>
+/// <summary>Finds items by key in lists that never change. It indexes each list once, as scanning it for each of a
+/// sweep's sets would be slow.</summary>
+/// <remarks>An index lives as long as its list. It is kept outside the records that own the lists: as a field, it would
+/// take part in their equality, and be stale after a <c>with</c> that replaces the list.</remarks>
 internal sealed class ListIndex<TItem, TKey>(Func<TItem, TKey> keyOf)
 {
     private readonly ConditionalWeakTable<IReadOnlyList<TItem>, ILookup<TKey, int>> known = [];

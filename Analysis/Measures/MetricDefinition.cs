@@ -4,7 +4,8 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>A metric's name, unit, definition and comparison criterion.</summary>
-/// <remarks>Where a definition mentions the warm-up, it means a run's first views, which a scenario excludes with <c>warmup-views</c>.</remarks>
+/// <remarks>Where a definition mentions the warm-up, it means a run's first views, which a scenario excludes with
+/// <c>warmup-views</c>.</remarks>
 /// <param name="Name">Kebab-case and stable: a column in files, a key in scenarios.</param>
 /// <param name="Unit">s, 1/s, per 1000, share, or what is counted.</param>
 /// <param name="Meaning">What is measured, over which nodes and which time, and what is left out.</param>
@@ -202,7 +203,8 @@ internal sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
 
     public static readonly Requirement Upgrade = new("an 'upgrade'", spec => spec.Upgrade is not null);
 
-    /// <summary>Scripts are sent, or there is an upgrade. An upgrade without scripts reports 0 failed ones, so that its data files have those columns.</summary>
+    /// <summary>Scripts are sent, or there is an upgrade. An upgrade without scripts reports 0 failed ones, so that its
+    /// data files have those columns.</summary>
     internal static readonly Requirement ScriptsOrUpgrade = new("a share of 'scripts' under 'workload'",
         spec => Upgrade.IsMet(spec) || spec.Pipeline is { Workload: { HasRequests: true, ScriptsPerMillion: > 0 } });
 

@@ -1,9 +1,11 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>An event that a scenario plans for a particular node. If two coincide, the later member counts. Run records and result.json have the names.</summary>
+/// <summary>An event that a scenario plans for a particular node. If two coincide, the later member counts. Run records
+/// and result.json have the names.</summary>
 internal enum FateKind : byte { CutOff, Offline, Late, Restored, Joining, Leaving, Ejected }
 
-/// <summary>What became of a node after such an event, in order of severity. Run records and result.json have the names.</summary>
+/// <summary>What became of a node after such an event, in order of severity. Run records and result.json have the
+/// names.</summary>
 internal enum FateEnding : byte
 {
     Left,
@@ -37,7 +39,8 @@ internal sealed record NodeFate(string Node, Role Role, FateKind Kind, FateEndin
     /// <summary>When a joining node became a member, or a leaving one ceased to be; otherwise null.</summary>
     public SimTime? SwitchedAt { get; init; }
 
-    /// <summary>Whether the event recurs at random times. Only the occurrence with the most severe ending is then kept.</summary>
+    /// <summary>Whether the event recurs at random times. Only the occurrence with the most severe ending is then
+    /// kept.</summary>
     public bool IsRandom { get; init; }
 
     /// <summary>The time from its return until it caught up; null unless it did.</summary>

@@ -69,7 +69,8 @@ public enum NotStored
     /// <summary>Whether wrong clocks explain the schedule's error.</summary>
     WrongClocks,
 
-    /// <summary>The stalls of collection. This and all later members are indicators of health, which a result lists for each set.</summary>
+    /// <summary>The stalls of collection. This and all later members are indicators of health, which a result lists for
+    /// each set.</summary>
     CollectionStalls,
 
     ExecutionStalls,

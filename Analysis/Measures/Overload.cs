@@ -28,7 +28,8 @@ internal sealed record Overload(
     public Blocker Obstacle => new(Cause, Height: 0, Nodes: []);
 }
 
-/// <summary>The seconds that a verifier's worker spends on a chunk: waiting for the timer tick that sends its request, waiting for the chunk's data, and verifying.</summary>
+/// <summary>The seconds that a verifier's worker spends on a chunk: waiting for the timer tick that sends its request,
+/// waiting for the chunk's data, and verifying.</summary>
 internal readonly record struct WorkerTime(double Tick, double Data, double Work)
 {
     public double Total => Tick + Data + Work;

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The sums over the <see cref="PerformanceBin"/>s of a period, and the mean latencies that follow from them.</summary>
+/// <summary>The sums over the <see cref="PerformanceBin"/>s of a period, and the mean latencies that follow from
+/// them.</summary>
 internal sealed class PeriodSums
 {
     /// <summary>The seconds over which a peak is a mean.</summary>
@@ -11,7 +12,8 @@ internal sealed class PeriodSums
     private readonly long finalityMicroseconds, sealingLagSum, submitted;
     private readonly LatencySum finalTransactions, sealedTransactions;
 
-    /// <summary>For each submitted transaction, the number of whole bins left in the period, summed. If none completes, each has waited at least that long.</summary>
+    /// <summary>For each submitted transaction, the number of whole bins left in the period, summed. If none completes,
+    /// each has waited at least that long.</summary>
     private readonly long waitedBins;
     private readonly SimDuration intervalSum;
 
@@ -79,7 +81,8 @@ internal sealed class PeriodSums
         _ => null,
     };
 
-    /// <summary>The mean time to finalize or seal a transaction. It is a lower bound if transactions queue up, and null if none was submitted.</summary>
+    /// <summary>The mean time to finalize or seal a transaction. It is a lower bound if transactions queue up, and null
+    /// if none was submitted.</summary>
     /// <param name="usual">The mean time of an undisturbed transaction.</param>
     public CensoredValue? TransactionTime(ChangeMeasure measure, double usual)
     {

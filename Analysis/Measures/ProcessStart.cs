@@ -36,7 +36,8 @@ internal sealed record Detection(Detector By, string Node, double AtSeconds);
 internal sealed record WrongBlocks(ulong First, ulong Last, double FromSeconds, double UntilSeconds);
 
 /// <summary>A process start and its outcome until the node's next start.</summary>
-/// <remarks>A process is exposed if it works under rules other than the specified ones, and diverges if a result of it is incorrect.</remarks>
+/// <remarks>A process is exposed if it works under rules other than the specified ones, and diverges if a result of it
+/// is incorrect.</remarks>
 /// <param name="Image">The image's name.</param>
 /// <param name="Head">The last height that the node had finalized.</param>
 /// <param name="IsRejoin">Whether the node was new, or behind by ten heights or more.</param>

@@ -10,7 +10,9 @@ internal readonly record struct TimelineEvent(SimTime At, TimelineEventKind Kind
 
 /// <summary>The compact extract of a run's trace from which reports describe and draw it: its rare events, and the
 /// progress of each stage.</summary>
-/// <remarks>Every run records it, so that a report need not simulate again. It is stored as bytes (<see cref="Pack"/>), and unpacked only to be shown. The bytes hold the version, the end time, the events with their time differences, the series, the executions and the texts.</remarks>
+/// <remarks>Every run records it, so that a report need not simulate again. It is stored as bytes (<see cref="Pack"/>),
+/// and unpacked only to be shown. The bytes hold the version, the end time, the events with their time differences, the
+/// series, the executions and the texts.</remarks>
 internal sealed class RecordedTimeline
 {
     /// <summary>The packed format's versions. Only a run with <see cref="Executions"/> needs the second.</summary>

@@ -1,6 +1,7 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>How often the durations that a user's cruise control and timeout rules returned were clamped to their limits.</summary>
+/// <summary>How often the durations that a user's cruise control and timeout rules returned were clamped to their
+/// limits.</summary>
 internal sealed record RuleClamps(ClampCount Controller, ClampCount Timeouts)
 {
     /// <summary>The counts as records store them.</summary>
@@ -21,6 +22,7 @@ internal sealed record RuleClamps(ClampCount Controller, ClampCount Timeouts)
 internal readonly record struct ClampCount(long Calls, long Raised, long Lowered)
 {
     /// <summary>These counts with one more call.</summary>
-    /// <param name="excess">Negative if the rule's result was raised, positive if it was lowered, and otherwise 0.</param>
+    /// <param name="excess">Negative if the rule's result was raised, positive if it was lowered, and otherwise
+    /// 0.</param>
     public ClampCount With(int excess) => new(Calls + 1, Raised + (excess < 0 ? 1 : 0), Lowered + (excess > 0 ? 1 : 0));
 }

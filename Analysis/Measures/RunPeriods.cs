@@ -9,7 +9,8 @@ internal enum Period : byte { Before, During, Recovery, After, Worst }
 /// <summary>The kind of a <see cref="Disturbance"/>. Records store the numbers.</summary>
 internal enum DisturbanceKind : byte { Fault, LoadStep, LiveChange, Rollout, Restart, Activation, BehindSchedule }
 
-/// <summary>An event or a temporary condition in a run, such as a fault or a rollout. A condition that holds for the whole run is none.</summary>
+/// <summary>An event or a temporary condition in a run, such as a fault or a rollout. A condition that holds for the
+/// whole run is none.</summary>
 /// <param name="Until">Its end, which may lie beyond the run's. For an instant change, it equals the start.</param>
 /// <param name="AffectsConsensus">Whether it can put the epoch off schedule.</param>
 internal sealed record Disturbance(DisturbanceKind Kind, SimTime From, SimTime Until, bool AffectsConsensus)
@@ -49,22 +50,26 @@ internal sealed record RunPeriods(
     /// <summary>The periods that follow each other.</summary>
     public static readonly Period[] Parts = [Period.Before, Period.During, Period.Recovery, Period.After];
 
-    /// <summary>For a run that does not settle, the values of its last two minutes. They have the metric names of <see cref="Period.After"/>.</summary>
+    /// <summary>For a run that does not settle, the values of its last two minutes. They have the metric names of
+    /// <see cref="Period.After"/>.</summary>
     public IReadOnlyList<MetricValue> LastWindow { get; init; } = [];
 
-    /// <summary>When <see cref="Period.After"/> begins; null if the run has no such period, or no disturbance.</summary>
+    /// <summary>When <see cref="Period.After"/> begins; null if the run has no such period, or no
+    /// disturbance.</summary>
     public SimTime? AfterFrom { get; init; }
 
     /// <summary>For a run that is too short, a length that is likely to suffice.</summary>
     public SimTime? NeededEnd { get; init; }
 
-    /// <summary>The seconds from the start of the schedule's recovery until the delay was first made up. Null unless the recovery has a single start.</summary>
+    /// <summary>The seconds from the start of the schedule's recovery until the delay was first made up. Null unless
+    /// the recovery has a single start.</summary>
     public double? CatchUpSeconds { get; init; }
 
     /// <summary>The packed <see cref="WaitCurve"/>s; null in shard files.</summary>
     public byte[]? Curves { get; init; }
 
-    /// <summary>A key that is equal for parameter sets with the same temporary disturbances; null unless the plan has set it.</summary>
+    /// <summary>A key that is equal for parameter sets with the same temporary disturbances; null unless the plan has
+    /// set it.</summary>
     public string? Plan { get; init; }
 
     public bool IsDisturbed => Disturbances.Count > 0;

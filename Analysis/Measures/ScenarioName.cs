@@ -38,7 +38,8 @@ internal sealed record ScenarioName
     public override string ToString() => Text;
 }
 
-/// <summary>One part of a variant: a condition such as <c>tenth-away</c>, or another value of an assumption or input, such as <c>jitter=triple</c>.</summary>
+/// <summary>One part of a variant: a condition such as <c>tenth-away</c>, or another value of an assumption or input,
+/// such as <c>jitter=triple</c>.</summary>
 /// <param name="Value">Null for a condition.</param>
 internal sealed record VariantPart(string Name, string? Value)
 {

@@ -12,7 +12,8 @@ internal enum CauseTrait : byte
     /// <summary>The cause often follows another one, and so does not replace that one at the end of a run.</summary>
     Vague = 1,
 
-    /// <summary>More nodes become involved while the cause lasts, so the stall is not described by its commonest set of nodes.</summary>
+    /// <summary>More nodes become involved while the cause lasts, so the stall is not described by its commonest set of
+    /// nodes.</summary>
     Accumulates = 2,
 
     /// <summary>A role has too few nodes online, whichever they are.</summary>
@@ -27,7 +28,8 @@ internal enum CauseTrait : byte
     /// <summary>Transactions reach no cluster's pool.</summary>
     TurnsClientsAway = 32,
 
-    /// <summary>The cause only says where the chain waits, although all nodes that it needs are working. A short wait of this kind is normal after any other cause, and under load.</summary>
+    /// <summary>The cause only says where the chain waits, although all nodes that it needs are working. A short wait
+    /// of this kind is normal after any other cause, and under load.</summary>
     Residual = 64 | Vague,
 }
 

@@ -2,7 +2,8 @@ using System.IO;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>An integer over time, such as the finalized height. It starts at 0, and each change is a step. A series that outgrows its capacity is downsampled, but keeps its stalls exact.</summary>
+/// <summary>An integer over time, such as the finalized height. It starts at 0, and each change is a step. A series
+/// that outgrows its capacity is downsampled, but keeps its stalls exact.</summary>
 internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacity)
 {
     /// <summary>A longer gap between two steps is a stall.</summary>
@@ -29,7 +30,8 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
         Append(new Step(now, value, EndsStall: now - previousAt > StallMilliseconds));
         if (steps.Count <= capacity) return;
         Step[] all = [.. steps];
-        // Both ends of a stall are kept, and may fill at most a quarter of the capacity. The new resolution lets the other steps fill at most half.
+        // Both ends of a stall are kept, and may fill at most a quarter of the capacity. The new resolution lets the
+        // other steps fill at most half.
         capacity = Math.Max(capacity, 8 * all.Count(step => step.EndsStall));
         while (Resolution * capacity < 2 * now) Resolution *= 2;
         steps.Clear();
@@ -38,7 +40,8 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
 
     public long At(SimTime at) => steps.FindLast(step => step.At <= Milliseconds(at)).Value;
 
-    /// <summary>For a series that counts up, the first value that it reaches after a time. It is interpolated if the series is downsampled.</summary>
+    /// <summary>For a series that counts up, the first value that it reaches after a time. It is interpolated if the
+    /// series is downsampled.</summary>
     public long After(SimTime at)
     {
         int next = steps.FindIndex(step => step.At > Milliseconds(at));
@@ -59,7 +62,8 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
         if (Milliseconds(end) - last > StallMilliseconds) yield return new Outage(Time(last), null);
     }
 
-    /// <summary>Writes the differences between steps. A time's lowest bit says whether it ends a stall, and values are in zigzag encoding.</summary>
+    /// <summary>Writes the differences between steps. A time's lowest bit says whether it ends a stall, and values are
+    /// in zigzag encoding.</summary>
     public void Write(BinaryWriter bytes)
     {
         bytes.Write7BitEncodedInt64(Resolution);

@@ -32,6 +32,7 @@ internal enum TimelineEventKind : byte
     // The notice of the same name.
     BeaconKeyMissing,
 
-    // A consensus node first lacks an epoch's random beacon key. The event's Value is the epoch, and its Block the KeyLack.
+    // A consensus node first lacks an epoch's random beacon key. The event's Value is the epoch, and its Block the
+    // KeyLack.
     Keyless,
 }

@@ -48,7 +48,8 @@ internal readonly record struct LossWindow(double Share, Outage? During = null)
 /// <param name="Overdue">The transactions that were still unsealed at the end, after over 30 s.</param>
 internal readonly record struct LongestWaits(double Seconds, long Overdue);
 
-/// <summary>For one kind of latency, how many waits never end because their transactions were refused or lost.</summary>
+/// <summary>For one kind of latency, how many waits never end because their transactions were refused or
+/// lost.</summary>
 /// <param name="Period">Null for the whole run.</param>
 internal readonly record struct EndlessLatency(LatencyKind Kind, Period? Period, EndlessWaits Waits);
 

@@ -12,7 +12,8 @@ internal enum LatencyKind : byte
     PublicationDelay,
 }
 
-/// <summary>One kind of latency over a run. Each point has the mean and the longest of the finished waits that began in its interval, in seconds, or NaN without any.</summary>
+/// <summary>One kind of latency over a run. Each point has the mean and the longest of the finished waits that began in
+/// its interval, in seconds, or NaN without any.</summary>
 /// <param name="Seconds">The time that each point covers: a power of two.</param>
 internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(double Mean, double Longest)> Points)
 {
@@ -23,7 +24,8 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
     /// not stored.</summary>
     public IReadOnlyList<double>? Unfinished { get; init; }
 
-    /// <summary>Packs curves into bytes, each followed by its unfinished shares as a curve of their own. It keeps three digits of each value, which suffice for a chart.</summary>
+    /// <summary>Packs curves into bytes, each followed by its unfinished shares as a curve of their own. It keeps three
+    /// digits of each value, which suffice for a chart.</summary>
     public static byte[] Pack(IEnumerable<WaitCurve> curves)
     {
         using MemoryStream bytes = new();
@@ -72,7 +74,8 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
         return null;
     }
 
-    /// <summary>Converts to half precision. Every NaN gets the same bits, as processors differ in the sign of a computed one.</summary>
+    /// <summary>Converts to half precision. Every NaN gets the same bits, as processors differ in the sign of a
+    /// computed one.</summary>
     private static Half ToHalf(double seconds) =>
         double.IsNaN(seconds) ? Half.NaN : (Half)Math.Min(seconds, (double)Half.MaxValue);
 }

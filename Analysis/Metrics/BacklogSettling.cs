@@ -3,7 +3,9 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Finds when the backlog of one kind of wait has cleared after a disturbance.</summary>
-/// <remarks>The waits are grouped into slices of time by when they began. The backlog has cleared at the first slice whose mean is close to that of the last quarter of the time since the disturbance, unless that final mean is raised and still falls or rises. A wait is open if it had not ended when the run did.</remarks>
+/// <remarks>The waits are grouped into slices of time by when they began. The backlog has cleared at the first slice
+/// whose mean is close to that of the last quarter of the time since the disturbance, unless that final mean is raised
+/// and still falls or rises. A wait is open if it had not ended when the run did.</remarks>
 internal static class BacklogSettling
 {
     /// <summary>A mean wait has settled if it exceeds the final one by at most this factor.</summary>
@@ -25,7 +27,8 @@ internal static class BacklogSettling
     /// <summary>A backlog that holds up even the first waits for this long is taken to stay.</summary>
     private static readonly SimDuration PermanentAfter = SimDuration.FromSeconds(600);
 
-    /// <summary>When the backlog cleared, or that it never will; null if it is still draining when the run ends.</summary>
+    /// <summary>When the backlog cleared, or that it never will; null if it is still draining when the run
+    /// ends.</summary>
     /// <param name="start">When the last disturbance ended.</param>
     /// <param name="isLasting">Whether that disturbance is a change that stays.</param>
     public static SettledAt? Compute(WaitLog log, LatencyKind kind, SimTime start, bool isLasting)

@@ -3,14 +3,18 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>When one block passed each step from its publication to its seal.</summary>
-/// <remarks>The block is certified and executed. A later block, the carrier, includes its result, and so assigns each chunk to verifiers, who fetch its data and approve it. Another block then seals it. Nodes work in parallel, so the stages follow the critical path: the first execution of the sealed result, and the chunk that was the last to get its approvals.</remarks>
+/// <remarks>The block is certified and executed. A later block, the carrier, includes its result, and so assigns each
+/// chunk to verifiers, who fetch its data and approve it. Another block then seals it. Nodes work in parallel, so the
+/// stages follow the critical path: the first execution of the sealed result, and the chunk that was the last to get
+/// its approvals.</remarks>
 internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 {
     private readonly int collections = (block.Payload as Payload.Main)?.Guarantees.Count ?? 0;
     private List<Execution>? executions;
     private List<(ResultId Result, BlockId Block, SimTime Published)>? carriers;
 
-    /// <summary>For each chunk, a linked list of its assignments, newest first. Each collection is a chunk, and the system chunk follows.</summary>
+    /// <summary>For each chunk, a linked list of its assignments, newest first. Each collection is a chunk, and the
+    /// system chunk follows.</summary>
     private Assignment?[]? chunks;
     private SimTime? certified;
     private int systemApprovals;
@@ -90,7 +94,8 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
         else if (systemApprovals++ < required) systemApproved = at;
     }
 
-    /// <summary>Fills in the <see cref="Ends"/>, and returns the time from which this block and all earlier ones could be sealed.</summary>
+    /// <summary>Fills in the <see cref="Ends"/>, and returns the time from which this block and all earlier ones could
+    /// be sealed.</summary>
     /// <param name="within">The finalized block with the seal.</param>
     /// <param name="rules">The sealing rules of that block's proposer.</param>
     /// <param name="earlier">When the earlier blocks could be sealed.</param>
@@ -210,13 +215,15 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
     private readonly record struct Execution(
         NodeId Executor, SimTime Began, ResultId? Result = null, SimTime Ended = default);
 
-    /// <summary>A chunk's assignment to a verifier by one carrier. Assignments by the carriers of several forks share the verifier's work.</summary>
+    /// <summary>A chunk's assignment to a verifier by one carrier. Assignments by the carriers of several forks share
+    /// the verifier's work.</summary>
     private sealed record Assignment(BlockId Within, SimTime At, ChunkWork Work, Assignment? Earlier)
     {
         public bool CountsFor(ResultId result, BlockId carrier) => Within == carrier && Work.Result == result;
     }
 
-    /// <summary>When a verifier took a chunk up, requested and received its data, withheld its approval, and approved.</summary>
+    /// <summary>When a verifier took a chunk up, requested and received its data, withheld its approval, and
+    /// approved.</summary>
     private sealed class ChunkWork(NodeId verifier, ResultId result)
     {
         public ResultId Result => result;

@@ -16,7 +16,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     /// <summary>Execution stops, and resumes, within this time of the cluster that it waits for.</summary>
     private static readonly SimDuration ExecutionLag = SimDuration.FromSeconds(10);
 
-    /// <summary>Finds, in order, the waits for a spork's preparation, for roles with too few nodes online, for the nodes that causes name, and for offline leaders.</summary>
+    /// <summary>Finds, in order, the waits for a spork's preparation, for roles with too few nodes online, for the
+    /// nodes that causes name, and for offline leaders.</summary>
     public IEnumerable<OperatorWait> FindAll(IReadOnlyList<Disruption> disruptions, IReadOnlyList<Stall> stalls)
     {
         List<OperatorWait> waits =
@@ -131,7 +132,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         return WaitOf(isOfExecution ? StalledStage.Execution : stall.Stage, last, since);
     }
 
-    /// <summary>The periods in which consensus nodes waited for their operators while the others kept a quorum, merged by the kind of wait. Timeouts back off then.</summary>
+    /// <summary>The periods in which consensus nodes waited for their operators while the others kept a quorum, merged
+    /// by the kind of wait. Timeouts back off then.</summary>
     private IEnumerable<OperatorWait> FindBackOffs(List<OperatorWait> blocking) =>
         from period in offline.All
         where spec.Nodes[period.Node].Role is Role.Consensus && period.Cause is not StopCause.Fault
@@ -145,7 +147,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
 
     private SimTime EndOf(OfflinePeriod period) => SimTime.Min(period.Until ?? end, end);
 
-    /// <summary>The part of a node's wait for its operator from when a stage depended on it; null if a fault kept the node offline.</summary>
+    /// <summary>The part of a node's wait for its operator from when a stage depended on it; null if a fault kept the
+    /// node offline.</summary>
     private OperatorWait? WaitOf(StalledStage stage, OfflinePeriod period, SimTime since)
     {
         (SimTime from, SimTime until) = (SimTime.Max(since, period.WaitsFrom), period.LaunchedAt ?? EndOf(period));

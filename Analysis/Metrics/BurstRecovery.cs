@@ -45,7 +45,8 @@ internal sealed class BurstRecovery(Workload workload)
         return longest;
     }
 
-    /// <summary>The periods of the load steps above the base rate. If there are none, steps at the base rate count, so that a control set without extra load has a value too.</summary>
+    /// <summary>The periods of the load steps above the base rate. If there are none, steps at the base rate count, so
+    /// that a control set without extra load has a value too.</summary>
     private static IReadOnlyList<Outage> BurstsOf(Workload load)
     {
         long baseRate = load.CallsPerThousandSeconds;

@@ -4,8 +4,10 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Records the steps of an upgrade or a live change, and the latency over the run, for a <see cref="LatencyAroundChange"/>.</summary>
-/// <remarks>A step is a node's change of image, its exit for an outdated version, a changed setting, or an activation. This meter reports no metrics.</remarks>
+/// <summary>Records the steps of an upgrade or a live change, and the latency over the run, for a
+/// <see cref="LatencyAroundChange"/>.</summary>
+/// <remarks>A step is a node's change of image, its exit for an outdated version, a changed setting, or an activation.
+/// This meter reports no metrics.</remarks>
 internal sealed class ChangeObserver(RunSpec spec) : IMeter
 {
     public static readonly MeterKind Kind = new([], (spec, _) => new ChangeObserver(spec))
@@ -15,7 +17,8 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
         Frequent = [typeof(Notice.Finalized)],
     };
 
-    /// <summary>Whether clients send transactions. If not, none is timed, as governance's few would give an arbitrary latency.</summary>
+    /// <summary>Whether clients send transactions. If not, none is timed, as governance's few would give an arbitrary
+    /// latency.</summary>
     private readonly bool hasClients = Requirement.Transactions.IsMet(spec);
 
     private readonly PerformanceRecorder performance = new(spec);

@@ -20,7 +20,8 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     /// <summary>The end of the last whole bin, in seconds.</summary>
     private readonly int endSecond = FloorToBin(end.TotalSeconds);
 
-    /// <summary>The seconds per point of a curve: at least two bins, and enough to stay within <see cref="MaxPoints"/>.</summary>
+    /// <summary>The seconds per point of a curve: at least two bins, and enough to stay within
+    /// <see cref="MaxPoints"/>.</summary>
     private int PointSeconds => BinSeconds * Math.Max(2, (endSecond / BinSeconds + MaxPoints - 1) / MaxPoints);
 
     public LatencyAroundChange Summarize(IReadOnlyList<Outage> steps, SimTime? parametersChangedAt)

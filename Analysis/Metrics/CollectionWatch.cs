@@ -27,10 +27,13 @@ internal sealed class CollectionWatch(int clusters, ulong maxReferenceAge)
     /// <summary>A healthy cluster collects a transaction well within this time.</summary>
     private static readonly SimDuration Threshold = SimDuration.FromSeconds(10);
 
-    /// <summary>For each queue, when its oldest waiting item arrived, and the first arrival at least <see cref="Threshold"/> later. Each cluster's transactions form a queue, and so do the guarantees that wait for a block.</summary>
+    /// <summary>For each queue, when its oldest waiting item arrived, and the first arrival at least
+    /// <see cref="Threshold"/> later. Each cluster's transactions form a queue, and so do the guarantees that wait for
+    /// a block.</summary>
     private readonly (SimTime? Oldest, SimTime? Later)[] waiting = new (SimTime?, SimTime?)[clusters + 1];
 
-    /// <summary>Each cluster's newest guarantee: its height in the cluster's chain, and the highest reference block.</summary>
+    /// <summary>Each cluster's newest guarantee: its height in the cluster's chain, and the highest reference
+    /// block.</summary>
     private readonly Dictionary<ClusterId, (Height Own, Height Reference)> newest = [];
     private readonly List<Stall> stalls = [];
     private Height finalized;
@@ -48,7 +51,8 @@ internal sealed class CollectionWatch(int clusters, ulong maxReferenceAge)
         if (clusters > 0) BeginWait(ClusterPlan.PlaceOf(transaction, clusters), at);
     }
 
-    /// <summary>Handles a new transaction. After a long stall of sealing, its reference block is too old already, so it waits for no cluster.</summary>
+    /// <summary>Handles a new transaction. After a long stall of sealing, its reference block is too old already, so it
+    /// waits for no cluster.</summary>
     public void Submitted(Transaction transaction, SimTime at)
     {
         if (clusters == 0 || transaction.ReferenceHeight.Value + maxReferenceAge <= finalized.Value) return;

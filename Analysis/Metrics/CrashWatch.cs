@@ -8,7 +8,8 @@ namespace FlowSim.Analysis.Metrics;
 /// or a full seal pool are left out of a run that halts or stalls, as answers report that instead.</remarks>
 internal sealed class CrashWatch(RunSpec spec)
 {
-    /// <summary>The cause to which each node's next exit would be attributed. Null stands for conflicting seals or a full seal pool.</summary>
+    /// <summary>The cause to which each node's next exit would be attributed. Null stands for conflicting seals or a
+    /// full seal pool.</summary>
     private readonly CrashCause?[] causes = new CrashCause?[spec.Nodes.Count];
 
     private readonly SortedDictionary<(int Node, CrashCause? Cause), int> counts = [];

@@ -89,7 +89,8 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
         sheet.Put(PlannedDowntime, planned);
     }
 
-    /// <summary>The sealing downtime if no chunk changes. The observed run shows it, unless it had a chunk fault.</summary>
+    /// <summary>The sealing downtime if no chunk changes. The observed run shows it, unless it had a chunk
+    /// fault.</summary>
     private double? MeasurePlannedDowntime(SimTime end)
     {
         if (!probe.HasFault) return probe.Seconds(end);

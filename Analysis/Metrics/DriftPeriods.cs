@@ -11,7 +11,11 @@ internal readonly record struct PacedViews(ulong Views, double Target, double Ac
 
 /// <summary>Decides whether a run drifts off schedule. Changes of parameters or of lasting faults divide the run into
 /// periods, which are judged separately.</summary>
-/// <remarks>A period drifts if cruise control stays at a limit, and the epoch still loses (or gains) time. The drift is the share by which those views miss their target time; positive is late. A period is slipping if it has begun to lose time at a limit, but perhaps too briefly for a drift. A drift remains the verdict until later views show another one, or that it is over. Only the views since the last change of parameters can show that a run is on schedule.</remarks>
+/// <remarks>A period drifts if cruise control stays at a limit, and the epoch still loses (or gains) time. The drift is
+/// the share by which those views miss their target time; positive is late. A period is slipping if it has begun to
+/// lose time at a limit, but perhaps too briefly for a drift. A drift remains the verdict until later views show
+/// another one, or that it is over. Only the views since the last change of parameters can show that a run is on
+/// schedule.</remarks>
 internal sealed class DriftPeriods
 {
     /// <summary>Views that suffice to judge the network after a lasting change.</summary>
@@ -30,7 +34,8 @@ internal sealed class DriftPeriods
     /// <summary>The period that was drifting at the last change of parameters; null for none.</summary>
     private Period? earlierDrift;
 
-    /// <summary>The drift at the last change of lasting faults. It is kept until the views since then can be judged.</summary>
+    /// <summary>The drift at the last change of lasting faults. It is kept until the views since then can be
+    /// judged.</summary>
     private (double Drift, Saturation Saturation)? beforeFaults;
 
     private bool hasNewParameters;

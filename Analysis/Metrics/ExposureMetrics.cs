@@ -2,7 +2,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Defines the metric of how many execution nodes diverge in an upgrade, and its two factors: the exposed starts, after which a node executes blocks under the wrong rules, and the risk that such a start diverges.</summary>
+/// <summary>Defines the metric of how many execution nodes diverge in an upgrade, and its two factors: the exposed
+/// starts, after which a node executes blocks under the wrong rules, and the risk that such a start diverges.</summary>
 /// <remarks>Like the <see cref="RateMetrics"/>, a run has these metrics only if its scenario names them.</remarks>
 internal static class ExposureMetrics
 {

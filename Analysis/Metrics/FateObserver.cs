@@ -8,7 +8,9 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Follows the nodes that a scenario singles out, for example by a restart or a late upgrade, until they have
 /// caught up. The outcome of each such event is a <see cref="NodeFate"/>.</summary>
-/// <remarks>Each event begins an <see cref="Episode"/> of its node. The node is back once it is online and waits for nothing else, and has caught up once it has worked within a few blocks of the highest finalized one. At the end of the run, each episode becomes a fate.</remarks>
+/// <remarks>Each event begins an <see cref="Episode"/> of its node. The node is back once it is online and waits for
+/// nothing else, and has caught up once it has worked within a few blocks of the highest finalized one. At the end of
+/// the run, each episode becomes a fate.</remarks>
 internal sealed class FateObserver : IMeter
 {
     public static readonly MetricDefinition CatchUpTime = new("catch-up-time", "s",
@@ -209,7 +211,8 @@ internal sealed class FateObserver : IMeter
         return fate with { Ending = isBehind ? FateEnding.Behind : FateEnding.Idle };
     }
 
-    /// <summary>The fate of a node that left or is planned to leave; null for any other. One that left outside a switchover was ejected.</summary>
+    /// <summary>The fate of a node that left or is planned to leave; null for any other. One that left outside a
+    /// switchover was ejected.</summary>
     private NodeFate? FindDeparture(int node)
     {
         NodeSpec nodeSpec = spec.Nodes[node];

@@ -6,7 +6,8 @@ namespace FlowSim.Analysis.Metrics;
 /// example, two crashes of a node from 10 s to 20 s and from 20 s to 30 s are one crash.</summary>
 internal static class FaultWindows
 {
-    /// <summary>Whether a fault is still active when a run ends, which makes it indistinguishable from a permanent one.</summary>
+    /// <summary>Whether a fault is still active when a run ends, which makes it indistinguishable from a permanent
+    /// one.</summary>
     public static bool LastsUntil(this Window during, SimTime end) => during.From < end && end <= during.Until;
 
     /// <summary>Merges equal faults whose periods meet.</summary>
@@ -25,7 +26,8 @@ internal static class FaultWindows
            select same.Key with { During = during },
     ];
 
-    /// <summary>Splits each fixed added delay into layers, at the smaller delays of the same links. So 400 ms followed by 200 ms become a layer of 200 ms throughout, and another 200 ms in the first period.</summary>
+    /// <summary>Splits each fixed added delay into layers, at the smaller delays of the same links. So 400 ms followed
+    /// by 200 ms become a layer of 200 ms throughout, and another 200 ms in the first period.</summary>
     private static IEnumerable<LinkFault> InLayers(LinkFault[] faults)
     {
         foreach (LinkFault fault in faults)
@@ -46,7 +48,8 @@ internal static class FaultWindows
     }
 
     /// <summary>Merges the periods of one fault that touch or overlap.</summary>
-    /// <param name="addsUp">Whether two such faults at once do more than one, as two delays do. Overlapping periods then stay apart, and only touching ones are merged.</param>
+    /// <param name="addsUp">Whether two such faults at once do more than one, as two delays do. Overlapping periods
+    /// then stay apart, and only touching ones are merged.</param>
     private static List<Window> Join(IEnumerable<Window> periods, bool addsUp)
     {
         List<Window> joined = [];

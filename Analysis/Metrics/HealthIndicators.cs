@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Metrics;
 /// <summary>Derives those indicators of a run's <see cref="Health"/> that follow from its other measurements.</summary>
 internal static class HealthIndicators
 {
-    /// <summary>A run's stored health. A run from a baseline file has only metric values, so its health is derived from those.</summary>
+    /// <summary>A run's stored health. A run from a baseline file has only metric values, so its health is derived from
+    /// those.</summary>
     public static Health Compute(Measurement run) => run.Health ?? Count(run);
 
     /// <summary>The indicators that follow from a run's metrics, disruptions and divergence cases.</summary>
@@ -31,7 +32,8 @@ internal static class HealthIndicators
     internal static bool StaysInFallback(Measurement run) => run.Health is { Fallback: null }
         && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0, Censoring: CensoringKind.AtLeast };
 
-    /// <summary>The time in epoch fallback mode; null unless the run entered it. It is read from the disruptions, as the metric also counts a run that begins in that mode.</summary>
+    /// <summary>The time in epoch fallback mode; null unless the run entered it. It is read from the disruptions, as
+    /// the metric also counts a run that begins in that mode.</summary>
     private static CensoredValue? FallbackOf(Measurement run)
     {
         Disruption[] periods =

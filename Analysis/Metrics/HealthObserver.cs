@@ -160,7 +160,8 @@ internal sealed class HealthObserver : IMeter
         };
     }
 
-    /// <summary>Of the stalls that are long or that an operator's wait blocked, each stage's longest. One that lasts to the end comes first.</summary>
+    /// <summary>Of the stalls that are long or that an operator's wait blocked, each stage's longest. One that lasts to
+    /// the end comes first.</summary>
     private static Stall[] SelectStallsToStore(Stall[] all, OperatorWait[] waits) =>
         [.. all.Where(stall => stall.Length >= EndedOutages.Shortest
                 || waits.Any(wait => wait.Effect is not WaitEffect.BacksOff && BearsOn(wait, stall)))
@@ -175,13 +176,15 @@ internal sealed class HealthObserver : IMeter
             Endless = [.. clients.Endless.Concat(periods.Endless).Where(latency => latency.Waits.Share > 0)],
         };
 
-    /// <summary>Whether an execution stall is long enough to report. The wait for the first block is no stall.</summary>
+    /// <summary>Whether an execution stall is long enough to report. The wait for the first block is no
+    /// stall.</summary>
     private static bool IsShortStallOfExecution(Stall stall) =>
         stall.Stage is StalledStage.Execution && stall.From > SimTime.Zero && stall.Length > Stall.ShortestReported;
 
     private static bool BearsOn(OperatorWait wait, Stall stall) => wait.BearsOn(stall.Stage, stall.During!.Value);
 
-    /// <summary>The longest waits behind stalls and disruptions, and one timeout back-off of each kind of wait, as that may be a stall in real time.</summary>
+    /// <summary>The longest waits behind stalls and disruptions, and one timeout back-off of each kind of wait, as that
+    /// may be a stall in real time.</summary>
     private static IEnumerable<OperatorWait> SelectRelevant(
         OperatorWait[] waits, Stall[] stalls, IReadOnlyList<Disruption> disruptions)
     {
@@ -237,7 +240,8 @@ internal sealed class HealthObserver : IMeter
         lags.Sample(at);
     }
 
-    /// <summary>Tracks the highest height that any node has reached in one stage, and adds the stage's stalls to a list.</summary>
+    /// <summary>Tracks the highest height that any node has reached in one stage, and adds the stage's stalls to a
+    /// list.</summary>
     private sealed class Progress(StalledStage stage, SimDuration shortest, List<Stall> stalls)
     {
         public Height Height { get; set; }

@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Metrics;
 /// <param name="Height">The finalized height at that time.</param>
 internal readonly record struct CopyEnd(LossReason Reason, SimTime At, ulong Height);
 
-/// <summary>Tracks where copies of one transaction or guarantee exist: in nodes' pools, and in unfinalized blocks. It is lost once there are none.</summary>
+/// <summary>Tracks where copies of one transaction or guarantee exist: in nodes' pools, and in unfinalized blocks. It
+/// is lost once there are none.</summary>
 /// <param name="pools">The number of nodes that have such a pool.</param>
 /// <param name="unreceived">The loss to report if no pool ever takes a copy.</param>
 internal sealed class HeldCopies(int pools, CopyEnd unreceived)
@@ -91,7 +92,8 @@ internal sealed class RolePools
     }
 }
 
-/// <summary>Counts the copies in one chain's proposed blocks as held, until the chain has reached a given height.</summary>
+/// <summary>Counts the copies in one chain's proposed blocks as held, until the chain has reached a given
+/// height.</summary>
 internal sealed class ProposedCopies
 {
     private readonly PriorityQueue<HeldCopies, ulong> byHeight = new();

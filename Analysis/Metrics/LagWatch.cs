@@ -82,7 +82,8 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
         samples.LastOrDefault(sample => sample.At + Interval <= end) is { } recent && recent.Lags[node] - lag >= Jitter
         && !Persists(lag, recent.Lags[node], end - recent.At);
 
-    /// <summary>Whether a gap would not close within five minutes, at the rate at which it has shrunk since an earlier time.</summary>
+    /// <summary>Whether a gap would not close within five minutes, at the rate at which it has shrunk since an earlier
+    /// time.</summary>
     public static bool Persists(double gap, double before, SimDuration ago) =>
         gap > (before - gap) * CatchUpSeconds / ago.TotalSeconds;
 
@@ -103,7 +104,8 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
         return SimTime.Max(undisturbed, loads ? offline.LoadedAt(node, SlowLoad) : start);
     }
 
-    /// <summary>Until when faults excuse a node's lag: the latest end of a fault that keeps it offline, or of another one that affected it and is over.</summary>
+    /// <summary>Until when faults excuse a node's lag: the latest end of a fault that keeps it offline, or of another
+    /// one that affected it and is over.</summary>
     /// <remarks>Brief faults are ignored, as they cannot explain a large lag.</remarks>
     private SimTime DisturbedUntil(int node, SimTime end)
     {

@@ -23,7 +23,8 @@ internal sealed class LateGovernance(RunSpec spec)
             seals.Add((call, at));
     }
 
-    /// <summary>The planned times of the governance transactions that are due in the run's last minute or later, and were not sealed.</summary>
+    /// <summary>The planned times of the governance transactions that are due in the run's last minute or later, and
+    /// were not sealed.</summary>
     public IEnumerable<SimTime> Unsealed(SimTime end) => (spec.Protocol?.Governance ?? [])
         .Where(act => act.At + LongestSealing > end && !WasSealed(act)).Select(act => act.At).Distinct();
 

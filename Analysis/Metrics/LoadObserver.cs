@@ -7,7 +7,8 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Measures a run with load steps: its sealing lag over time, and its recovery.</summary>
-/// <remarks>The sealing lag is the finalized height minus the sealed height. The network has a backlog while that lag is above normal, or while blocks or collections are full. A burst is a period of load above the base rate.</remarks>
+/// <remarks>The sealing lag is the finalized height minus the sealed height. The network has a backlog while that lag
+/// is above normal, or while blocks or collections are full. A burst is a period of load above the base rate.</remarks>
 internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter, IStageProbe
 {
     public static readonly MetricDefinition RecoveryTime = new("load-recovery", "s",
@@ -46,7 +47,8 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     /// <summary>The clusters of two epochs, as no more run at once.</summary>
     private readonly ClusterRoom[] clusters = new ClusterRoom[2 * pipeline.Clusters.Count];
 
-    /// <summary>The largest sealing lag in each interval of the run. The intervals double to stay within <see cref="MaxPoints"/>.</summary>
+    /// <summary>The largest sealing lag in each interval of the run. The intervals double to stay within
+    /// <see cref="MaxPoints"/>.</summary>
     private List<int> lagSeries = [];
     private int secondsPerPoint = 1, lag, lagBeforeBurst;
     private int? smallestLag;
@@ -72,7 +74,8 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     {
         CensoredValue? recovered = recovery.Longest(end);
         sheet.Put(RecoveryTime, recovered);
-        // The lag of a backlog can peak long after its burst, so a run that ends near its maximum has only a lower bound.
+        // The lag of a backlog can peak long after its burst, so a run that ends near its maximum has only a lower
+        // bound.
         bool hasRecovered = recovered?.Censoring is CensoringKind.None;
         if (!hasRecovered && IsLagging && lag + NormalLag >= lagSeries.Max())
             sheet.Grows([PipelineMetrics.SealingLagMax]);
@@ -141,7 +144,8 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
         public void Add(Payload.OfCluster payload) => proposed.Add(payload);
 
-        /// <summary>Judges the collections proposed since the last sample. Without any, the last verdict holds.</summary>
+        /// <summary>Judges the collections proposed since the last sample. Without any, the last verdict
+        /// holds.</summary>
         public void Sample(SimTime at)
         {
             if (proposed.Blocks > 0)

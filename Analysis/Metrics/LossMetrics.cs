@@ -75,7 +75,8 @@ internal sealed class LossMetrics(TransactionAccount account)
             sheet.Put(metric, new CensoredValue(value, mayGrow ? CensoringKind.AtLeast : CensoringKind.None));
     }
 
-    /// <summary>Whether the client's last call is so long ago that a healthy network would have sealed the transaction.</summary>
+    /// <summary>Whether the client's last call is so long ago that a healthy network would have sealed the
+    /// transaction.</summary>
     private static bool IsHeldUp(TransactionRecord record, SimTime now) =>
         now - record.LastCall > TransactionTimes.Horizon;
 

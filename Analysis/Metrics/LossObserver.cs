@@ -135,7 +135,8 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     private HeldCopies? CopiesOf(Transaction transaction) =>
         account.Find(transaction.Id)?.Copies is { IsGuarantee: false } copies ? copies : null;
 
-    /// <summary>A guarantee's copies, found through its first transaction with a record; null until a member has sent it.</summary>
+    /// <summary>A guarantee's copies, found through its first transaction with a record; null until a member has sent
+    /// it.</summary>
     /// <remarks>A collection may begin with the nodes' own transactions, which have no records.</remarks>
     private HeldCopies? CopiesOf(Guarantee guarantee)
     {

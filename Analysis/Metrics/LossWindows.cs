@@ -8,7 +8,8 @@ internal static class LossWindows
     /// <summary>In a network with few clients, fewer failures would be a large share by chance.</summary>
     private const int MinFailed = 10;
 
-    /// <summary>Two minutes of a nearly idle network never have ten failures, so a window is extended until it has this many calls.</summary>
+    /// <summary>Two minutes of a nearly idle network never have ten failures, so a window is extended until it has this
+    /// many calls.</summary>
     private const int MinCalls = 30;
 
     /// <param name="calls">For each second, all calls (<c>Whole</c>) and the failed ones (<c>Part</c>).</param>
@@ -29,7 +30,8 @@ internal static class LossWindows
         return seconds < SecondRange.WindowLength ? Complete(worst, calls, seconds) : worst;
     }
 
-    /// <summary>For a run under two minutes whose failures are over, dilutes their share as if it had lasted two minutes.</summary>
+    /// <summary>For a run under two minutes whose failures are over, dilutes their share as if it had lasted two
+    /// minutes.</summary>
     private static LossWindow Complete(LossWindow whole, TimedShares calls, int seconds)
     {
         SecondRange recent = new(Math.Max(0, seconds - (int)TransactionTimes.Horizon.TotalSeconds), seconds);

@@ -16,7 +16,8 @@ internal sealed record OfflinePeriod(int Node, SimTime From, StopCause? Cause)
     /// <summary>When the operator's wait began, which is after a spork's preparation.</summary>
     public SimTime WaitsFrom { get; set; } = From;
 
-    /// <summary>When the operator's wait ended, if that was before the node was up: a start-up or migration followed, or a late operator returned.</summary>
+    /// <summary>When the operator's wait ended, if that was before the node was up: a start-up or migration followed,
+    /// or a late operator returned.</summary>
     public SimTime? LaunchedAt { get; set; }
 }
 

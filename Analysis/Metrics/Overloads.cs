@@ -5,7 +5,9 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Decides which growing backlogs of a run are overloads, and which only follow a stall or another backlog.
 /// </summary>
-/// <remarks>A stall, or the backlog of an earlier stage, holds work up and then releases it at once. The backlog that this explains is subtracted, and only a large remainder is an overload. The throttle is the collection nodes' reaction to a sealing lag: they shrink their collections.</remarks>
+/// <remarks>A stall, or the backlog of an earlier stage, holds work up and then releases it at once. The backlog that
+/// this explains is subtracted, and only a large remainder is an overload. The throttle is the collection nodes'
+/// reaction to a sealing lag: they shrink their collections.</remarks>
 internal static class Overloads
 {
     /// <summary>The time in which held-up work reaches the last stage.</summary>

@@ -42,7 +42,8 @@ internal sealed class ParameterChanges(RunSpec spec)
         return (before.Pacemaker, before.CruiseControl, before.Rules) != (now.Pacemaker, now.CruiseControl, now.Rules);
     }
 
-    /// <summary>Whether a node is the first to report a set of parameters that governance agreed on. Nodes report the same set again after each restart.</summary>
+    /// <summary>Whether a node is the first to report a set of parameters that governance agreed on. Nodes report the
+    /// same set again after each restart.</summary>
     private bool Adopts(int node, int number)
     {
         bool isNew = agreed[node] != number && newestAgreed != number;
@@ -51,7 +52,8 @@ internal sealed class ParameterChanges(RunSpec spec)
         return isNew;
     }
 
-    /// <summary>Whether some rules first apply in a block. <c>In</c> returns the rules themselves once they are active.</summary>
+    /// <summary>Whether some rules first apply in a block. <c>In</c> returns the rules themselves once they are
+    /// active.</summary>
     private bool Activates(Block block) =>
         inactiveRules.RemoveAll(rules => ReferenceEquals(rules.In(block.View, block), rules)) > 0;
 }

@@ -5,7 +5,8 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Divides a disturbed run into the periods before, during, recovery and after, and measures the latencies in
 /// each.</summary>
-/// <remarks>The recovery lasts from the end of the last disturbance until the pipeline's queues and the epoch schedule have settled. The log holds the waits in slices of time, each of which belongs to one period.</remarks>
+/// <remarks>The recovery lasts from the end of the last disturbance until the pipeline's queues and the epoch schedule
+/// have settled. The log holds the waits in slices of time, each of which belongs to one period.</remarks>
 internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes recoveries, SimTime end)
 {
     /// <summary>The seconds that a run must last beyond its recovery.</summary>
@@ -48,7 +49,8 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         };
     }
 
-    /// <summary>For each period and kind of latency, the waits that never end because their transactions were refused or lost.</summary>
+    /// <summary>For each period and kind of latency, the waits that never end because their transactions were refused
+    /// or lost.</summary>
     public IEnumerable<EndlessLatency> Endless(SimTime? afterFrom) =>
         from slice in log.Slices.Prepend(log.Before)
         group slice by slice == log.Before ? Period.Before : PeriodAt(slice.From, afterFrom) into period
@@ -80,7 +82,8 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         { Drifts = parts.Exists(at => at!.Value.Drifts) };
     }
 
-    /// <summary>When the period after the recovery begins; null if too little of the run remains. In a network that never settles, it begins no earlier than halfway through the remaining time.</summary>
+    /// <summary>When the period after the recovery begins; null if too little of the run remains. In a network that
+    /// never settles, it begins no earlier than halfway through the remaining time.</summary>
     /// <remarks>The first slice after a disturbance holds the waits that were in progress during it, so it always
     /// belongs to the recovery.</remarks>
     private SimTime? AfterFrom(SettledAt settled)

@@ -55,7 +55,8 @@ internal static class PeriodMetrics
 
     /// <summary>The periods in which a bound must hold if it names none. The <see cref="Shares"/> have only these.
     /// </summary>
-    /// <remarks>The order matters: the first is reported in a tie, as when the worst period only copies the value after.</remarks>
+    /// <remarks>The order matters: the first is reported in a tie, as when the worst period only copies the value
+    /// after.</remarks>
     public static readonly Period[] OfBounds = [Period.After, Period.Worst];
 
     private static readonly Dictionary<(string Plain, Period Period), MetricDefinition> ByPeriod = Quantiles

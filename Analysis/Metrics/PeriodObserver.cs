@@ -6,7 +6,9 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Records a run's disturbances and latencies, and finally divides it into the periods before, during and
 /// after them.</summary>
-/// <remarks>Faults, load steps and live changes are known in advance, whereas rollouts and activations are found as they happen. Other meters write their latencies to this one's <see cref="WaitLog"/>. At the end, call <see cref="Conclude"/> before the meters report, and <see cref="Periods"/> afterwards.</remarks>
+/// <remarks>Faults, load steps and live changes are known in advance, whereas rollouts and activations are found as
+/// they happen. Other meters write their latencies to this one's <see cref="WaitLog"/>. At the end, call
+/// <see cref="Conclude"/> before the meters report, and <see cref="Periods"/> afterwards.</remarks>
 internal sealed class PeriodObserver : IMeter
 {
     public static readonly MeterKind Kind = new([], (spec, warmupViews) => new PeriodObserver(spec, warmupViews))
@@ -42,7 +44,8 @@ internal sealed class PeriodObserver : IMeter
         firstCounted = arrivals.FirstView + warmupViews;
     }
 
-    /// <summary>Each period's waits of refused and lost transactions, once <see cref="Periods"/> has divided the run.</summary>
+    /// <summary>Each period's waits of refused and lost transactions, once <see cref="Periods"/> has divided the
+    /// run.</summary>
     public IEnumerable<EndlessLatency> Endless { get; private set; } = [];
 
     /// <summary>What holds up the rollouts, once <see cref="Conclude"/> has been called.</summary>
@@ -143,7 +146,8 @@ internal sealed class PeriodObserver : IMeter
         Cut(at, isOfConsensus);
     }
 
-    /// <summary>Marks a time at which a disturbance begins or ends: the log starts a new slice, and the schedule's recovery may be timed from it.</summary>
+    /// <summary>Marks a time at which a disturbance begins or ends: the log starts a new slice, and the schedule's
+    /// recovery may be timed from it.</summary>
     private void Cut(SimTime at, bool isOfConsensus)
     {
         log.Cut(at);

@@ -4,7 +4,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Lists the disturbances whose times are known before a run: faults, load steps, live changes, and a start off schedule.</summary>
+/// <summary>Lists the disturbances whose times are known before a run: faults, load steps, live changes, and a start
+/// off schedule.</summary>
 /// <remarks>Byzantine nodes and random outages last for the whole run, so they are no disturbances.</remarks>
 internal static class PlannedDisturbances
 {

@@ -6,7 +6,9 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Records when an upgrade pauses the network as planned, and how long that may take: at an HCU's height, in a
 /// spork, and where a user's procedure declares it.</summary>
-/// <remarks>A pause's budget is the time that it may take. It allows for the 90th percentile of each delay, as operators do, but not for an absent operator. In a drain, execution nodes wait at the HCU's height while the verification nodes upgrade.</remarks>
+/// <remarks>A pause's budget is the time that it may take. It allows for the 90th percentile of each delay, as
+/// operators do, but not for an absent operator. In a drain, execution nodes wait at the HCU's height while the
+/// verification nodes upgrade.</remarks>
 internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
 {
     private readonly List<Pause> pauses = [];
@@ -62,7 +64,8 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
         return paused;
     }
 
-    /// <summary>Records a pause at an HCU's height. Only a role's first stop there is planned, as a node that returns with its old image stops again.</summary>
+    /// <summary>Records a pause at an HCU's height. Only a role's first stop there is planned, as a node that returns
+    /// with its old image stops again.</summary>
     private void Stopped(int node, Height boundary, SimTime at)
     {
         Role role = spec.Nodes[node].Role;

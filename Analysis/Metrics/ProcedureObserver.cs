@@ -2,7 +2,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Measures whether users' upgrade procedures finish within their allowed time, and upgrade all their nodes.</summary>
+/// <summary>Measures whether users' upgrade procedures finish within their allowed time, and upgrade all their
+/// nodes.</summary>
 internal sealed class ProcedureObserver : IMeter
 {
     public static readonly MetricDefinition Overrun = new("procedure-overrun", "s",

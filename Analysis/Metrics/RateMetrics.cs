@@ -9,7 +9,8 @@ namespace FlowSim.Analysis.Metrics;
 internal sealed record RatePerCase(
     string Noun, string Column, CaseKind[] Kinds, Role Role = Role.Execution, CaseGroup? Group = null)
 {
-    /// <summary>The rate's heading in tables, such as "per restore among access nodes (new image, old state)".</summary>
+    /// <summary>The rate's heading in tables, such as "per restore among access nodes (new image, old
+    /// state)".</summary>
     public string Heading => HeadingOf(Noun, Role, Group);
 
     /// <summary>What follows the noun in that heading.</summary>
@@ -21,7 +22,8 @@ internal sealed record RatePerCase(
     /// <summary>Whether only exposed starts count: those after which the node used the wrong rules.</summary>
     public bool CountsOnlyExposed { get; init; }
 
-    /// <summary>Whether the rate mixes risky cases with harmless ones that keep recurring, so that a longer observation window lowers it.</summary>
+    /// <summary>Whether the rate mixes risky cases with harmless ones that keep recurring, so that a longer observation
+    /// window lowers it.</summary>
     public bool DependsOnWindow => !CountsOnlyExposed && Group is null && Kinds.Any(kind => kind.Traits().Recurs);
 
     public MetricDefinition Metric { get; init; } = WindowMetrics.Share(
@@ -85,7 +87,8 @@ internal static class RateMetrics
         new(IsImageNew: true, IsStateOld: null), new(IsImageNew: false, IsStateOld: null),
     ];
 
-    /// <summary>The rates of <see cref="PerCase"/> for each role, execution first, and each kind of rejoin also by image and state.</summary>
+    /// <summary>The rates of <see cref="PerCase"/> for each role, execution first, and each kind of rejoin also by
+    /// image and state.</summary>
     public static readonly IReadOnlyList<RatePerCase> OfCases =
     [
         .. from role in Enum.GetValues<Role>().OrderBy(role => role != Role.Execution)

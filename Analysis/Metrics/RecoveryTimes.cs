@@ -4,7 +4,8 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Times the schedule's recovery after each disturbance of consensus, and reports the longest.</summary>
-/// <remarks>Which disturbances occur is known only at the end. So a <see cref="Recovery"/> is timed from every moment at which one may end, together with the <see cref="Windup"/> of the controllers' integrators.</remarks>
+/// <remarks>Which disturbances occur is known only at the end. So a <see cref="Recovery"/> is timed from every moment
+/// at which one may end, together with the <see cref="Windup"/> of the controllers' integrators.</remarks>
 internal sealed class RecoveryTimes(ObservedCommittee committee)
 {
     private readonly Recovery afterLastFault = new(committee);
@@ -18,7 +19,8 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
     /// <summary>The seconds until the delay was first made up; null unless the recovery has a single start.</summary>
     public double? CatchUpSeconds => HasOneStart(Disturbances) ? afterLastFault.CatchUpSeconds : null;
 
-    /// <summary>Whether consensus is disturbed only by faults, or only by a start off schedule. There is then one recovery, from the end of the last fault or from the start.</summary>
+    /// <summary>Whether consensus is disturbed only by faults, or only by a start off schedule. There is then one
+    /// recovery, from the end of the last fault or from the start.</summary>
     public static bool HasOneStart(IEnumerable<Disturbance> all)
     {
         DisturbanceKind[] kinds = [.. all.Where(disturbance => disturbance.AffectsConsensus)
@@ -36,7 +38,8 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
     /// <summary>When the schedule had recovered after a watched time, in seconds; null if it never did.</summary>
     public double? RecoveredAt(SimTime start) => byStart[start].Schedule.RecoveredAt;
 
-    /// <summary>When the nodes' controllers agreed again after a watched time, in seconds; null if they do not yet.</summary>
+    /// <summary>When the nodes' controllers agreed again after a watched time, in seconds; null if they do not
+    /// yet.</summary>
     public double? UnwoundAt(SimTime start) => byStart[start].Windup.OverAt;
 
     /// <summary>Adds a completed view to every running recovery; views arrive in ascending order.</summary>

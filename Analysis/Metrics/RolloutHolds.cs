@@ -13,7 +13,8 @@ namespace FlowSim.Analysis.Metrics;
 internal sealed class RolloutHolds(
     RunSpec spec, IReadOnlyList<RolloutState> rollouts, DivergenceObserver? divergence, Predicate<int> isStopped)
 {
-    /// <summary>The nodes that are stuck permanently. There are none while a repair may still bring them back.</summary>
+    /// <summary>The nodes that are stuck permanently. There are none while a repair may still bring them
+    /// back.</summary>
     private HashSet<string> StuckNames => field ??=
         divergence is null || rollouts.Any(state => state.IsRepairDue) ? [] : FindStuck(divergence);
 
@@ -53,7 +54,8 @@ internal sealed class RolloutHolds(
     private UInt128 WeightOf(IEnumerable<int> nodes) =>
         nodes.Aggregate(UInt128.Zero, (sum, node) => sum + spec.Nodes[node].Weight);
 
-    /// <summary>The nodes that are stuck on their image, and the diverged ones that keep exiting, which their cases never mark as stuck.</summary>
+    /// <summary>The nodes that are stuck on their image, and the diverged ones that keep exiting, which their cases
+    /// never mark as stuck.</summary>
     private HashSet<string> FindStuck(DivergenceObserver observer)
     {
         int exitsUntilStuck = spec.Upgrade!.Operators.RestartsAfterFailure ? 2 : 1;

@@ -7,7 +7,9 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Measures a run by every metric of the catalogue.</summary>
-/// <remarks>It creates the meters whose requirements the run meets, connects those that need each other, and passes each trace event to the ones that subscribe to it. After the run, <see cref="Measure"/> collects their results.</remarks>
+/// <remarks>It creates the meters whose requirements the run meets, connects those that need each other, and passes
+/// each trace event to the ones that subscribe to it. After the run, <see cref="Measure"/> collects their
+/// results.</remarks>
 public sealed class RunObserver : IProbe, IHasStageProbes
 {
     private readonly RunKey key;

@@ -87,7 +87,8 @@ internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
         }
     }
 
-    /// <summary>Counts the critical chunks and all chunks of the transition; null while any of them is undecided, or after an execution fork.</summary>
+    /// <summary>Counts the critical chunks and all chunks of the transition; null while any of them is undecided, or
+    /// after an execution fork.</summary>
     private (int Critical, int Transition)? CountChunks(int until, bool hasRunEnded)
     {
         if (hasFork || until > chain.Count || until < transition.From) return null;

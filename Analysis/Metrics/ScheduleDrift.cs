@@ -11,7 +11,9 @@ namespace FlowSim.Analysis.Metrics;
 /// this measures the views in which the controller is saturated, and so can do no more. If those at the lower limit
 /// still take longer than the target, a long epoch ends late too. The upper limit is symmetric.</para>
 /// <para>Views during a temporary fault or a restart are left out, unless they are the normal state.</para>
-/// <para>The time between two finalized blocks is a <see cref="Step"/>. Steps are queued until it is known whether they were disturbed, and then added to two <see cref="DriftPeriods"/>, which give the verdict. The static members read the metrics back from finished runs.</para>
+/// <para>The time between two finalized blocks is a <see cref="Step"/>. Steps are queued until it is known whether they
+/// were disturbed, and then added to two <see cref="DriftPeriods"/>, which give the verdict. The static members read
+/// the metrics back from finished runs.</para>
 /// </remarks>
 internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, TemporaryDisturbances disturbances)
 {
@@ -213,7 +215,8 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     }
 
     /// <summary>What the controllers did when a finalized block was published.</summary>
-    /// <param name="Direction">1 if they could not shorten views further, -1 if they could not lengthen them, otherwise 0.</param>
+    /// <param name="Direction">1 if they could not shorten views further, -1 if they could not lengthen them, otherwise
+    /// 0.</param>
     /// <param name="IsLikeWindup">Whether they could not lengthen views, and their integrators looked wound up.</param>
     private readonly record struct ControlAction(
         SimTime At, int Direction, bool IsDisabled, bool IsLikeWindup, bool FollowsRestart);

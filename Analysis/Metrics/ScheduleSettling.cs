@@ -11,7 +11,10 @@ internal readonly record struct SettledAt(double Seconds, bool IsSteady = true)
 }
 
 /// <summary>Finds when cruise control has settled after the last disturbance of consensus.</summary>
-/// <remarks>The error is how far the epoch is behind schedule. The controller first makes up the error, and then its overshoot. Each ends with a change of sign, a crossing. A leg is the views from one crossing to the next, or to the end of the run. The schedule settles in one of three ways: it stays within the band of <see cref="Recovery.BandSeconds"/>, it drifts steadily, or it has caught up but keeps fluctuating.</remarks>
+/// <remarks>The error is how far the epoch is behind schedule. The controller first makes up the error, and then its
+/// overshoot. Each ends with a change of sign, a crossing. A leg is the views from one crossing to the next, or to the
+/// end of the run. The schedule settles in one of three ways: it stays within the band of
+/// <see cref="Recovery.BandSeconds"/>, it drifts steadily, or it has caught up but keeps fluctuating.</remarks>
 internal sealed class ScheduleSettling
 {
     /// <summary>A network that is off schedule in a larger share of its views has not settled.</summary>
@@ -135,7 +138,8 @@ internal sealed class ScheduleSettling
     private static bool Drifts(ViewRow[] leg) =>
         IsLong(leg) && AbsoluteError(leg[^1]) > Recovery.BandSeconds && Growth(leg) > Trend;
 
-    /// <summary>Whether a leg's error is too large or too long for an overshoot, which turns around, and stays below the error that caused it.</summary>
+    /// <summary>Whether a leg's error is too large or too long for an overshoot, which turns around, and stays below
+    /// the error that caused it.</summary>
     private bool OutlastsOvershoot(ViewRow[] leg) =>
         AbsoluteError(leg[^1]) > initialError || leg[^1].View - leg[0].View >= 2 * DriftPeriods.JudgedViews;
 
@@ -148,7 +152,8 @@ internal sealed class ScheduleSettling
         return isLate ? new(CaughtUpAt(leg)!.Value, IsSteady: false) : new(from) { Drifts = true };
     }
 
-    /// <summary>When the controller had made up the initial error and its overshoot, or stopped gaining on it; null if it is still at work.</summary>
+    /// <summary>When the controller had made up the initial error and its overshoot, or stopped gaining on it; null if
+    /// it is still at work.</summary>
     private double? CaughtUpAt(ViewRow[] lastLeg)
     {
         if (initialError <= Recovery.BandSeconds) return start;

@@ -7,8 +7,12 @@ namespace FlowSim.Analysis.Metrics;
 /// <param name="Share">As a share of the time in which it arose.</param>
 internal readonly record struct ScheduleGap(double Seconds, double Share);
 
-/// <summary>Finds the errors of the epoch's schedule that <see cref="ScheduleDrift"/> cannot: those of runs that are too short for it, and those from wrong clocks, which cruise control does not see.</summary>
-/// <remarks>The error is the seconds by which the chain is behind schedule. Each finalized block gives a <see cref="Reading"/> of it. The time between two readings is a <see cref="Step"/>, and the steps since a change of parameters add up to a <see cref="Stretch"/>. At the end, a persistent error becomes the <see cref="Gap"/>, without the time that was lost in temporary disturbances.</remarks>
+/// <summary>Finds the errors of the epoch's schedule that <see cref="ScheduleDrift"/> cannot: those of runs that are
+/// too short for it, and those from wrong clocks, which cruise control does not see.</summary>
+/// <remarks>The error is the seconds by which the chain is behind schedule. Each finalized block gives a
+/// <see cref="Reading"/> of it. The time between two readings is a <see cref="Step"/>, and the steps since a change of
+/// parameters add up to a <see cref="Stretch"/>. At the end, a persistent error becomes the <see cref="Gap"/>, without
+/// the time that was lost in temporary disturbances.</remarks>
 internal sealed class ScheduleWatch
 {
     /// <summary>Smaller errors come from the start of a run, or from a few timeouts.</summary>
@@ -131,7 +135,8 @@ internal sealed class ScheduleWatch
         samples.Where(sample => sample.At + LagWatch.Period <= end).ToArray() is [.., var before]
         && LagWatch.Persists(Math.Abs(last.Error), Math.Abs(before.Error), end - before.At);
 
-    /// <summary>The error that arose in a stretch, less the delay from temporary disturbances; null if it is small.</summary>
+    /// <summary>The error that arose in a stretch, less the delay from temporary disturbances; null if it is
+    /// small.</summary>
     private ScheduleGap? GapOver(Stretch stretch, SimTime end)
     {
         double error = stretch.WithoutInherited(last.Error), seconds = (end - stretch.From).TotalSeconds;
@@ -158,7 +163,8 @@ internal sealed class ScheduleWatch
     /// <param name="Loss">The growth of the error in seconds, beyond what the parameters force.</param>
     private readonly record struct Step(double Seconds, bool IsDisturbed, bool IsExcused, double Loss);
 
-    /// <summary>The time since the run's start or a change of parameters, split into excused seconds (in or just after a disturbance) and quiet ones. <paramref name="inherited"/> is the error at its start, in seconds.</summary>
+    /// <summary>The time since the run's start or a change of parameters, split into excused seconds (in or just after
+    /// a disturbance) and quiet ones. <paramref name="inherited"/> is the error at its start, in seconds.</summary>
     private sealed class Stretch(SimTime from, ulong view, double inherited)
     {
         /// <summary>In less time, the error of one view would pass for a symptom's share.</summary>

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Counts each of the clients' scripts (read-only queries) once, by when it was sent. A script is harmed if it fails or is answered late, unless a planned pause explains that.</summary>
+/// <summary>Counts each of the clients' scripts (read-only queries) once, by when it was sent. A script is harmed if it
+/// fails or is answered late, unless a planned pause explains that.</summary>
 /// <remarks>The client of an offline access node sends its script again when the node is back. An answer does not name
 /// its script, so a node's answers go to its waiting clients in order.</remarks>
 internal sealed class ScriptFailures(PlannedPauses pauses)
@@ -36,7 +37,8 @@ internal sealed class ScriptFailures(PlannedPauses pauses)
     /// <summary>Counts the scripts that still wait, and finds the worst two minutes; null without scripts.</summary>
     public LossWindow? FindWorst(SimTime end)
     {
-        // A waiting script is harmed after the short Horizon, and an answered one only after the longer Limit, so that the end of a run cannot hide an outage.
+        // A waiting script is harmed after the short Horizon, and an answered one only after the longer Limit, so that
+        // the end of a run cannot hide an outage.
         foreach ((_, SimTime sent) in waitingByNode.Values.SelectMany(waiting => waiting))
             Count(sent, isHarmed: WaitsLonger(sent, end, TransactionTimes.Horizon));
         waitingByNode.Clear();
@@ -52,7 +54,8 @@ internal sealed class ScriptFailures(PlannedPauses pauses)
         Count(sent, isHarmed: hasFailed ? !IsInPause(sent) : WaitsLonger(sent, now, TransactionTimes.Limit));
     }
 
-    /// <summary>Dequeues a node's first client that still waits, and returns when it sent its script; null if none waits. Counts the clients before it, which have given up.</summary>
+    /// <summary>Dequeues a node's first client that still waits, and returns when it sent its script; null if none
+    /// waits. Counts the clients before it, which have given up.</summary>
     private SimTime? TakeWaiting(int node, SimTime now)
     {
         if (!waitingByNode.TryGetValue(node, out var waiting)) return null;

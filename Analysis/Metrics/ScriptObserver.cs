@@ -3,7 +3,9 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Counts the scripts (clients' read-only queries) that get an incorrect answer in a run without an upgrade. It executes each result again by the specified rules, which never change in such a run, to know the correct state.</summary>
+/// <summary>Counts the scripts (clients' read-only queries) that get an incorrect answer in a run without an upgrade.
+/// It executes each result again by the specified rules, which never change in such a run, to know the correct
+/// state.</summary>
 internal sealed class ScriptObserver : IMeter
 {
     public static readonly MeterKind Kind = new(
@@ -16,7 +18,8 @@ internal sealed class ScriptObserver : IMeter
 
     private readonly Availability counts = new(nodes: 0);
 
-    /// <summary>The correct state for each diverged one. Without an upgrade, only <c>pipeline.behaviours</c> make a state diverge.</summary>
+    /// <summary>The correct state for each diverged one. Without an upgrade, only <c>pipeline.behaviours</c> make a
+    /// state diverge.</summary>
     private readonly Dictionary<Commitment, Commitment> corrections = [];
 
     public void On(in TraceEvent entry)

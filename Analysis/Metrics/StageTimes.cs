@@ -5,7 +5,9 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Splits the time to seal of the transactions that <see cref="TransactionTimes"/> counts into stages.
 /// </summary>
-/// <remarks>A transaction's record notes the stages up to its guarantee, and a <see cref="BlockPath"/> notes those of its block. <see cref="Count"/> adds both to the sums when the record closes, and <see cref="Budget"/> averages them. A block is forgotten at its seal, or after <see cref="Kept"/>.</remarks>
+/// <remarks>A transaction's record notes the stages up to its guarantee, and a <see cref="BlockPath"/> notes those of
+/// its block. <see cref="Count"/> adds both to the sums when the record closes, and <see cref="Budget"/> averages them.
+/// A block is forgotten at its seal, or after <see cref="Kept"/>.</remarks>
 internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : IStageProbe
 {
     private readonly int maxApprovals = spec.AllRequiredApprovals.DefaultIfEmpty().Max();
@@ -16,10 +18,12 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
     private readonly Int128[] elapsed = new Int128[LatencyBudget.StageCount];
     private IdMap<BlockPath> blocks = new();
     private View newestFinal;
-    /// <summary>From when all blocks that are sealed so far could be sealed. A later block must wait for that.</summary>
+    /// <summary>From when all blocks that are sealed so far could be sealed. A later block must wait for
+    /// that.</summary>
     private SimTime sealableAt;
 
-    /// <summary>The transactions that the latencies include, and those of them that could be split into stages.</summary>
+    /// <summary>The transactions that the latencies include, and those of them that could be split into
+    /// stages.</summary>
     private long counted, covered;
 
     /// <summary>The longest time to seal that is still split into stages. This bounds the memory in a stall.</summary>
@@ -152,7 +156,8 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
             ? Track(block, sibling.Built, sibling.Published)
             : Track(block, at, at);
 
-    /// <summary>Adds the stages of a transaction whose record has closed. A stage that ended before the previous one did takes no time.</summary>
+    /// <summary>Adds the stages of a transaction whose record has closed. A stage that ended before the previous one
+    /// did takes no time.</summary>
     public void Count(TransactionRecord record)
     {
         if (!record.IsMeasured || !record.IsCounted) return;

@@ -30,7 +30,8 @@ internal sealed class TemporaryDisturbances
 
     private Window[] temporary = [];
 
-    /// <summary>The temporary faults, and any later fault that seems lasting only because the run's end cuts it short.</summary>
+    /// <summary>The temporary faults, and any later fault that seems lasting only because the run's end cuts it
+    /// short.</summary>
     private Window[] series = [];
 
     private SimTime firstRestart = SimTime.Never;
@@ -112,7 +113,8 @@ internal sealed class TemporaryDisturbances
 
     public bool HasFaultIn(SimTime from, SimTime until) => AnyOverlaps(temporary, from, until);
 
-    /// <summary>Whether a fault of <see cref="series"/> overlaps a period, which then counts as disturbed in <see cref="Fill"/>.</summary>
+    /// <summary>Whether a fault of <see cref="series"/> overlaps a period, which then counts as disturbed in
+    /// <see cref="Fill"/>.</summary>
     public bool HasSeriesIn(SimTime from, SimTime until) => AnyOverlaps(series, from, until);
 
     /// <summary>Whether a node is back from a stop before a time, in a network without random outages.</summary>

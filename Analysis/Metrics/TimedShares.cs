@@ -10,7 +10,9 @@ internal readonly record struct SecondRange(int From, int Until)
 
     public Outage During => new(SimTime.FromSeconds(From), SimTime.FromSeconds(Until));
 
-    /// <summary>All two-minute windows between two seconds, one starting at each second. A window that the end cuts short does not count, so a longer run has the same windows and more. Less than two minutes are one window.</summary>
+    /// <summary>All two-minute windows between two seconds, one starting at each second. A window that the end cuts
+    /// short does not count, so a longer run has the same windows and more. Less than two minutes are one
+    /// window.</summary>
     public static IEnumerable<SecondRange> ListWindows(int until, int first = 0)
     {
         if (until - first <= WindowLength) return [new(Math.Min(first, until), until)];

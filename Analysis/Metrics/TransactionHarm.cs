@@ -4,7 +4,9 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Counts the refused, lost, late and slow transactions of a whole run, by when they were submitted.</summary>
-/// <remarks>A transaction has <em>failed</em> if it was refused or lost, and is <em>harmed</em> if it failed or is late (see <see cref="IsLate"/>). It is <em>slow</em> if it did not fail, but took longer than <see cref="TransactionTimes.Horizon"/>, and <em>overdue</em> if it is slow and still unsealed.</remarks>
+/// <remarks>A transaction has <em>failed</em> if it was refused or lost, and is <em>harmed</em> if it failed or is late
+/// (see <see cref="IsLate"/>). It is <em>slow</em> if it did not fail, but took longer than
+/// <see cref="TransactionTimes.Horizon"/>, and <em>overdue</em> if it is slow and still unsealed.</remarks>
 internal sealed class TransactionHarm(TransactionAccount account)
 {
     public static readonly MetricDefinition Slow = new("tx-slow", "transactions",
@@ -78,7 +80,8 @@ internal sealed class TransactionHarm(TransactionAccount account)
     public LongestWaits? FindLongest() =>
         longestWait == SimDuration.Zero ? null : new(longestWait.TotalSeconds, overdue);
 
-    /// <summary>Whether a transaction took longer than <see cref="TransactionTimes.Limit"/>, not counting planned pauses.</summary>
+    /// <summary>Whether a transaction took longer than <see cref="TransactionTimes.Limit"/>, not counting planned
+    /// pauses.</summary>
     /// <remarks>The end of a run must not hide a stall. So a transaction that still waits is also late if it is 30 s
     /// behind those that were sealed last.</remarks>
     private bool IsLate(SimTime submitted, SimDuration took, bool isSealed)

@@ -32,7 +32,8 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
     /// <summary>Whether neither the client nor its access node will send it again.</summary>
     public bool IsCallOver { get; set; }
 
-    /// <summary>The copies that nodes' pools hold of the transaction, or later of its collection's guarantee; null before any pool has one.</summary>
+    /// <summary>The copies that nodes' pools hold of the transaction, or later of its collection's guarantee; null
+    /// before any pool has one.</summary>
     public HeldCopies? Copies { get; set; }
 
     /// <summary>The progress of the finalized block that includes it; null until there is one.</summary>
@@ -62,7 +63,8 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
 
     public bool IsSealed => Block?.Sealed is not null || Seal is not null;
 
-    /// <summary>The time to seal as the access node reported it, or as the chain shows it if that report is overdue because the node is offline or behind.</summary>
+    /// <summary>The time to seal as the access node reported it, or as the chain shows it if that report is overdue
+    /// because the node is offline or behind.</summary>
     public SimDuration? SealedAfter(SimTime now)
     {
         SimDuration? onChain = Block?.Sealed - at;
@@ -100,7 +102,8 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
     private SimDuration? LatencyIfRefused(SimTime? onChain) => Refusal is null ? null : onChain - at;
 }
 
-/// <summary>When a block was first finalized, executed and sealed by any node. The records of its transactions share one instance.</summary>
+/// <summary>When a block was first finalized, executed and sealed by any node. The records of its transactions share
+/// one instance.</summary>
 internal sealed class BlockMilestones
 {
     public SimTime? Finalized { get; set; }

@@ -3,7 +3,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Turns a halted run's exact 0 into a bound ("0 or worse") for the metrics that need finalized blocks. Otherwise a chain that has stopped would seem, for example, to be perfectly on schedule.</summary>
+/// <summary>Turns a halted run's exact 0 into a bound ("0 or worse") for the metrics that need finalized blocks.
+/// Otherwise a chain that has stopped would seem, for example, to be perfectly on schedule.</summary>
 internal static class UnobservedZeros
 {
     /// <summary>The metrics that observe nothing while no block is finalized. What they saw before stays exact.

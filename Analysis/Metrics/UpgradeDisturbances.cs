@@ -27,7 +27,8 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
     /// <summary>Whether a node has not run since its planned stop.</summary>
     public bool IsStopped(int node) => stops[node] is not null;
 
-    /// <summary>The disturbances of the ended run. A rollout with steps to come has no end, unless it waits for a node that is stuck for good.</summary>
+    /// <summary>The disturbances of the ended run. A rollout with steps to come has no end, unless it waits for a node
+    /// that is stuck for good.</summary>
     public IEnumerable<Disturbance> Conclude(RolloutHolds holds)
     {
         foreach ((int rollout, int node) in openSteps.Where(step => !holds.HasEnded(step.Rollout)))
@@ -96,7 +97,8 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         if (action.Kind is ActionKind.RolloutStep) openSteps.Add((action.Entry, node));
     }
 
-    /// <summary>Adds a node's time offline to its image's rollout among all nodes and, for a consensus node, to the rollout among those.</summary>
+    /// <summary>Adds a node's time offline to its image's rollout among all nodes and, for a consensus node, to the
+    /// rollout among those.</summary>
     private void ExtendRollout(int image, int node, SimTime from, SimTime until)
     {
         foreach (bool isOfConsensus in (bool[])[false, AffectsConsensus(node)])

@@ -3,7 +3,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Groups a run's latencies (waits) by when they began, so that they can be assigned to the periods before, during and after a disturbance once the run has ended. It also feeds the curves of latency over time, and the two-minute windows.</summary>
+/// <summary>Groups a run's latencies (waits) by when they began, so that they can be assigned to the periods before,
+/// during and after a disturbance once the run has ended. It also feeds the curves of latency over time, and the
+/// two-minute windows.</summary>
 /// <remarks>A cut is a moment at which a disturbance begins or ends. The time between two cuts lies in one period, so
 /// one slice holds it. The time since the last cut has finer slices, as the recovery may end anywhere in it. They widen
 /// with their distance from the cut, so that a year has fewer than 300.</remarks>
@@ -38,7 +40,8 @@ internal sealed class WaitLog
         mayBeDisturbed = mayGetMore || plannedCuts.Count > 0;
     }
 
-    /// <summary>When the warm-up ends. Earlier waits are left out of <see cref="Before"/>, but not of the slices after a cut.</summary>
+    /// <summary>When the warm-up ends. Earlier waits are left out of <see cref="Before"/>, but not of the slices after
+    /// a cut.</summary>
     public SimTime WarmedUp { get; set; } = SimTime.Never;
 
     public WaitSlice Before { get; } = new(SimTime.Zero);

@@ -4,7 +4,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Keeps one kind of wait (latency) by the second in which it began, to find the window with the highest quantile. An <em>open</em> wait has not ended, and an <em>endless</em> one never will, as its transaction was refused or lost.</summary>
+/// <summary>Keeps one kind of wait (latency) by the second in which it began, to find the window with the highest
+/// quantile. An <em>open</em> wait has not ended, and an <em>endless</em> one never will, as its transaction was
+/// refused or lost.</summary>
 internal sealed class WaitWindows
 {
     private const double MillisecondsPerSecond = 1000;

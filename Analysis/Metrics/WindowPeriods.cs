@@ -3,7 +3,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Adds to a disturbed run's periods the metrics of its worst two-minute window, and the shares after its recovery. A run that never recovers (settles) gets the metrics of its last window instead of the latter.</summary>
+/// <summary>Adds to a disturbed run's periods the metrics of its worst two-minute window, and the shares after its
+/// recovery. A run that never recovers (settles) gets the metrics of its last window instead of the latter.</summary>
 /// <param name="transactions">Null without clients.</param>
 internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog log, TransactionHarm? transactions)
 {
@@ -70,7 +71,8 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
         }
     }
 
-    /// <summary>The shares of long waits, and of refused, lost and unsealed transactions, named as values of <see cref="Period.After"/>.</summary>
+    /// <summary>The shares of long waits, and of refused, lost and unsealed transactions, named as values of
+    /// <see cref="Period.After"/>.</summary>
     private MetricValue[] MeasureShares(Func<int, SecondRange[]> listWindows) =>
     [
         .. MeasureLongWaits(Period.After, listWindows),
@@ -86,7 +88,8 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
     }
 
     /// <summary>The worst shares of refused, lost and unsealed transactions.</summary>
-    /// <remarks>Any loss is abnormal, so all windows count, not only the disturbed ones. The whole run's share is a candidate too: it leaves out the youngest transactions, which dilute the only window of a short run.</remarks>
+    /// <remarks>Any loss is abnormal, so all windows count, not only the disturbed ones. The whole run's share is a
+    /// candidate too: it leaves out the youngest transactions, which dilute the only window of a short run.</remarks>
     private IEnumerable<MetricValue> MeasureWorstLosses()
     {
         SecondRange[] windows = [.. SecondRange.ListWindows(EndSecond)];
@@ -94,7 +97,8 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
             Math.Max(share.Counts.FindHighest(windows)?.Share ?? 0, run[share.Metric.Name] ?? 0)));
     }
 
-    /// <summary>A period's share as one metric value, censored like the whole run's; empty if either is missing.</summary>
+    /// <summary>A period's share as one metric value, censored like the whole run's; empty if either is
+    /// missing.</summary>
     private MetricValue[] Describe(MetricDefinition metric, Period period, double? share) =>
         share is { } value && run.Find(metric.Name) is { } whole
             ? [new MetricValue(PeriodMetrics.In(metric.Name, period).Name, value, whole.Censoring)]

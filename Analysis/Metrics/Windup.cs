@@ -2,7 +2,8 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Finds when the nodes' cruise controls agree again after a disturbance has wound up some of their integrators.</summary>
+/// <summary>Finds when the nodes' cruise controls agree again after a disturbance has wound up some of their
+/// integrators.</summary>
 /// <remarks>A node that returns takes the age of the blocks that it missed for an error, and integrates that. It then
 /// leads too short views and the others too long ones, while their mean stays on schedule. The gap between the
 /// integrators leaks away by 1/N_itg per block, whatever else happens.</remarks>
@@ -17,7 +18,8 @@ internal sealed class Windup(SimTime start)
     /// <summary>The weight of the newest block in the usual range of the errors.</summary>
     private const double Smoothing = 0.1;
 
-    /// <summary>The gap between the highest and lowest integral that the disturbance has left; 0 once it is negligible.</summary>
+    /// <summary>The gap between the highest and lowest integral that the disturbance has left; 0 once it is
+    /// negligible.</summary>
     private double windupGap;
     private double? errorRange;
     private double lastWoundUp = start.TotalSeconds;
@@ -28,7 +30,8 @@ internal sealed class Windup(SimTime start)
     /// <summary>The time in seconds from which the controllers agree; null if they do not yet.</summary>
     public double? OverAt => windupGap == 0 ? lastWoundUp : null;
 
-    /// <summary>Widens a view's range of integrals by one controller's. The slot's <c>Observations</c> must already count that controller.</summary>
+    /// <summary>Widens a view's range of integrals by one controller's. The slot's <c>Observations</c> must already
+    /// count that controller.</summary>
     public static void Observed(ref ViewSlot slot, double integral, CruiseControlConfig config)
     {
         bool isFirst = slot.Observations == 1;

@@ -37,7 +37,8 @@ internal enum AnswerSubject : byte
     /// <summary>The outcome in each cell of a map of two inputs.</summary>
     Map,
 
-    /// <summary>The result of the command <c>tune</c>. The next two also belong to the commands of their names.</summary>
+    /// <summary>The result of the command <c>tune</c>. The next two also belong to the commands of their
+    /// names.</summary>
     Tune,
 
     Sensitivity,

@@ -3,7 +3,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Decides what a result's answer is about. A special kind of study has its own subject. An upgrade keeps the subject that the planner expected, unless its runs show more harm or less.</summary>
+/// <summary>Decides what a result's answer is about. A special kind of study has its own subject. An upgrade keeps the
+/// subject that the planner expected, unless its runs show more harm or less.</summary>
 internal static class AnswerSubjects
 {
     public static AnswerSubject Classify(ScenarioResult result) => result switch
@@ -25,17 +26,20 @@ internal static class AnswerSubjects
         /// <summary>Whether its sets are the cells of a map or grid, which are not compared with each other.</summary>
         public bool HasCells => result.PlannedSubject is AnswerSubject.Map or AnswerSubject.Scores;
 
-        /// <summary>Whether it comes from <c>flowsim tune</c>, even if too few runs have a result for any advice.</summary>
+        /// <summary>Whether it comes from <c>flowsim tune</c>, even if too few runs have a result for any
+        /// advice.</summary>
         public bool IsSearch => result is { Tune: not null } or { PlannedSubject: AnswerSubject.Tune };
 
         /// <summary>Whether it has the file's own sets and nothing else: no cells, search or model variants.</summary>
         public bool HasOnlySets => result is { HasCells: false, IsSearch: false, Sensitivity: null, Robustness: null };
 
-        /// <summary>Whether the scenario file asks for a verdict. Otherwise the Answer only tells what happened.</summary>
+        /// <summary>Whether the scenario file asks for a verdict. Otherwise the Answer only tells what
+        /// happened.</summary>
         public bool AsksVerdict => result.JudgesMetrics || !LatencySubject.DescribesSets(result)
             || result.Scoreboard.Count > 0 || result.RuleRollouts is not null || result.Subject is AnswerSubject.Impact;
 
-        /// <summary>Whether the file names what to judge its sets by: a metric, a limit, or a risk to estimate.</summary>
+        /// <summary>Whether the file names what to judge its sets by: a metric, a limit, or a risk to
+        /// estimate.</summary>
         public bool JudgesMetrics => result.HaltRisk is not null || result.Downtime is not null
             || (result.NamesMetric && result.Subject is not AnswerSubject.Liveness && !result.IsStory);
 
@@ -79,7 +83,8 @@ internal static class AnswerSubjects
 
     private static bool Diverged(DivergenceArm arm) => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow > 0;
 
-    /// <summary>Whether no execution node of an arm can diverge by construction, and no run diverged, forked or was harmed. The runs must confirm it, as no plan can rule out a halt.</summary>
+    /// <summary>Whether no execution node of an arm can diverge by construction, and no run diverged, forked or was
+    /// harmed. The runs must confirm it, as no plan can rule out a halt.</summary>
     private static bool HasNoRisk(DivergenceArm arm) => !Diverged(arm) && arm.RunsHarmed + arm.ForkedRuns == 0
         && arm.Find(Role.Execution)?.ByConstruction is not null;
 }

@@ -5,14 +5,18 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>One set's halt risk under one condition. It is estimated from each run's count of <em>critical chunks</em>, which would halt the chain if the release changed their result. So it holds for any <em>share</em> of changed chunks.</summary>
+/// <summary>One set's halt risk under one condition. It is estimated from each run's count of <em>critical chunks</em>,
+/// which would halt the chain if the release changed their result. So it holds for any <em>share</em> of changed
+/// chunks.</summary>
 /// <param name="Halts">The runs that halted at the scenario's own share; if weighted, those of the base case.</param>
 public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
 {
-    /// <summary>The <see cref="Condition"/> of the arm that averages the conditions, each weighted by its chance.</summary>
+    /// <summary>The <see cref="Condition"/> of the arm that averages the conditions, each weighted by its
+    /// chance.</summary>
     internal const string ByChance = "weighted by chance";
 
-    /// <summary>Why critical chunks cannot give the risk, so that it is only the share of halted runs; null if they can.</summary>
+    /// <summary>Why critical chunks cannot give the risk, so that it is only the share of halted runs; null if they
+    /// can.</summary>
     public string? DirectBecause { get; init; }
 
     /// <summary>The mean number of critical chunks.</summary>
@@ -49,7 +53,8 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
             IntervalEstimate.Of(SetEstimate.Of(set, metric).Estimate, metric);
     }
 
-    /// <summary>Averages this arm, a set's base case, with the set's conditions by their chances; null unless all have an estimate.</summary>
+    /// <summary>Averages this arm, a set's base case, with the set's conditions by their chances; null unless all have
+    /// an estimate.</summary>
     internal ArmHaltRisk? Weighted(SetSample set)
     {
         RiskBasis.Weighted[] seeds = [.. set.Runs.Select(HaltEstimator.WeightedOf).OfType<RiskBasis.Weighted>()];

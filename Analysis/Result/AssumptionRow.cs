@@ -5,10 +5,12 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Text">One or a few complete sentences.</param>
 internal sealed record AssumptionRow(string Label, string Text)
 {
-    /// <summary>The paths of the scenario keys that the text restates, separated by spaces; null if it says more than any key.</summary>
+    /// <summary>The paths of the scenario keys that the text restates, separated by spaces; null if it says more than
+    /// any key.</summary>
     public string? Keys { get; init; }
 
-    /// <summary>Whether the scenario file sets all those keys, so that its author knows the assumption already.</summary>
+    /// <summary>Whether the scenario file sets all those keys, so that its author knows the assumption
+    /// already.</summary>
     public bool IsStated { get; init; }
 
     /// <summary>Makes a row with an empty label, which the caller sets later.</summary>

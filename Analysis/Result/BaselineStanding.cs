@@ -1,12 +1,14 @@
 namespace FlowSim.Analysis.Result;
 
-/// <summary>How the eligible sets of a decision compare with its baseline, and so whether a change is advisable. The lists of sets are in the order of the ranking.</summary>
+/// <summary>How the eligible sets of a decision compare with its baseline, and so whether a change is advisable. The
+/// lists of sets are in the order of the ranking.</summary>
 internal sealed record BaselineStanding(string Baseline)
 {
     /// <summary>The sets that beat the baseline. If the baseline is ruled out, every eligible set does.</summary>
     public IReadOnlyList<string> Improvers { get; init; } = [];
 
-    /// <summary>The other unbeaten sets that have a significant gain over the baseline, even within the equivalence margin, and no significant loss.</summary>
+    /// <summary>The other unbeaten sets that have a significant gain over the baseline, even within the equivalence
+    /// margin, and no significant loss.</summary>
     public IReadOnlyList<string> Ahead { get; init; } = [];
 
     /// <summary>Each set against the baseline in the primary metrics, its largest difference first.</summary>
@@ -15,7 +17,8 @@ internal sealed record BaselineStanding(string Baseline)
     /// <summary>The unbeaten sets that are equivalent to the <see cref="Candidate"/>.</summary>
     public IReadOnlyList<string> Equivalent { get; init; } = [];
 
-    /// <summary>The unbeaten sets that are significantly behind the <see cref="Candidate"/>, or behind the baseline if there is no candidate.</summary>
+    /// <summary>The unbeaten sets that are significantly behind the <see cref="Candidate"/>, or behind the baseline if
+    /// there is no candidate.</summary>
     public IReadOnlyList<string> Trailing { get; init; } = [];
 
     /// <summary>The best set to change to from the baseline; null if the runs favour none.</summary>

@@ -28,7 +28,8 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
 
     public double? Max => Check.Bound.Limit.Max;
 
-    /// <summary>The set whose value is subtracted first, paired by seed; null if the bound is on the set's own value.</summary>
+    /// <summary>The set whose value is subtracted first, paired by seed; null if the bound is on the set's own
+    /// value.</summary>
     public string? Than => Check.Bound.Than;
 
     public bool IsRelative => Check.Bound.IsRelative;
@@ -50,7 +51,8 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     /// <summary>The number of runs or pairs.</summary>
     public int Runs => Check.Runs.Count;
 
-    /// <summary>The warnings about the bound itself, whatever its set and condition. Any makes the verdict unknown.</summary>
+    /// <summary>The warnings about the bound itself, whatever its set and condition. Any makes the verdict
+    /// unknown.</summary>
     public IReadOnlyList<BoundWarning> Warnings => Check.Bound.Warnings;
 
     internal SetCheck Check { get; init; } = null!;

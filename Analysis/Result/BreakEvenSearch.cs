@@ -49,7 +49,8 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetSample[] sets, Do
 
     private double Mean(int arm, double chance) => Weighted(i => terms.Arms[arm].MeanSeconds[i], chance);
 
-    /// <summary>The sum of each condition's seconds times its probability, if the varied one has a given chance.</summary>
+    /// <summary>The sum of each condition's seconds times its probability, if the varied one has a given
+    /// chance.</summary>
     private double Weighted(Func<int, double> seconds, double chance)
     {
         return Enumerable.Range(0, terms.Chances.Count).Select(i => ChanceOf(i) * seconds(i)).Sum();

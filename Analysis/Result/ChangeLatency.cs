@@ -22,7 +22,8 @@ internal sealed record ChangeLatency(
     /// <summary>Whether before and after are the planned periods of a release that may change speed.</summary>
     internal bool IsRelease => Arm?.Impact?.Measures.Count > 0;
 
-    /// <summary>One for each sample whose runs have a change. None for a study of a rare cause, whose seeds are selected, so that their medians would mislead.</summary>
+    /// <summary>One for each sample whose runs have a change. None for a study of a rare cause, whose seeds are
+    /// selected, so that their medians would mislead.</summary>
     public static ChangeLatency[] All(ScenarioResult result) => result.RareCause is not null ? []
         : [.. result.Samples.Where(sample => sample.Runs.Any(IsMeasured)).Select(sample => Of(result, sample))];
 
@@ -59,7 +60,8 @@ internal sealed record ChangeLatency(
         double Middle(Func<RunPeriod, double> end) => known.Select(end).Order().ElementAt(known.Length / 2);
     }
 
-    /// <summary>Replaces the periods and values before and after by those of the release's impact, so that a result does not have two values for one phase.</summary>
+    /// <summary>Replaces the periods and values before and after by those of the release's impact, so that a result
+    /// does not have two values for one phase.</summary>
     private ChangeLatency With(RolloutImpact impact) => this with
     {
         Phases = Phases with

@@ -6,10 +6,12 @@ namespace FlowSim.Analysis.Result;
 /// <summary>The latencies that clients see, which are measured from a transaction's submission.</summary>
 internal static class ClientLatencies
 {
-    /// <summary>The median time from submission to finality, which an answer shows beside any other client latency.</summary>
+    /// <summary>The median time from submission to finality, which an answer shows beside any other client
+    /// latency.</summary>
     public static MetricDefinition Finality => MetricCatalogue.Named("tx-finality-p50");
 
-    /// <summary>The metrics that rise on a slower network. A block's finality latency may fall there, so it would mislead alone.</summary>
+    /// <summary>The metrics that rise on a slower network. A block's finality latency may fall there, so it would
+    /// mislead alone.</summary>
     public static MetricDefinition[] BesideFinality => [PublicationDelays.ProtocolRuntime, Finality];
 
     public static bool Has(string metric) =>

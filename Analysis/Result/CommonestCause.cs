@@ -13,10 +13,12 @@ internal sealed record CommonestCause(
         .GroupBy(arm => arm.Set, (set, arms) => Find(set, arms.SelectMany(arm => arm.Cases), rates.MainRole))
         .OfType<CommonestCause>();
 
-    /// <summary>One set's commonest cause; null without a divergence, or if the unexplained divergences could make another cause the commonest.</summary>
+    /// <summary>One set's commonest cause; null without a divergence, or if the unexplained divergences could make
+    /// another cause the commonest.</summary>
     private static CommonestCause? Find(string set, IEnumerable<WindowedCase> cases, Role mainRole)
     {
-        // Prefer the role that the rates count, as its divergences can also make verifiers misjudge chunks. Otherwise take the role with the most.
+        // Prefer the role that the rates count, as its divergences can also make verifiers misjudge chunks. Otherwise
+        // take the role with the most.
         WindowedCase[]? diverged = cases.Where(windowed => windowed.DivergedInWindow)
             .GroupBy(windowed => windowed.Case.Role).OrderByDescending(role => role.Key == mainRole)
             .ThenByDescending(role => role.Count()).FirstOrDefault()?.ToArray();

@@ -5,13 +5,17 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>One set compared with another in one metric under one condition, paired by seed.</summary>
-/// <remarks>The public members are those of result.json. The internal ones say what may limit the comparison, and grade it. A <em>gain</em> or <em>cost</em> is significant beyond the equivalence margin. A set is <em>ahead</em> or <em>behind</em> if only the direction is significant. A comparison without a verdict is <em>open</em>, and may still be a suspected loss, or likely beyond or within the margin.</remarks>
+/// <remarks>The public members are those of result.json. The internal ones say what may limit the comparison, and grade
+/// it. A <em>gain</em> or <em>cost</em> is significant beyond the equivalence margin. A set is <em>ahead</em> or
+/// <em>behind</em> if only the direction is significant. A comparison without a verdict is <em>open</em>, and may still
+/// be a suspected loss, or likely beyond or within the margin.</remarks>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
 /// <param name="Verdict">The test's verdict on the set, relative to the reference.</param>
 public sealed record Contrast(string Metric, string Unit, string Condition,
     string Set, string Reference, VerdictKind Verdict)
 {
-    /// <summary>A change that differs from the margin by less than this share of it counts as about the margin.</summary>
+    /// <summary>A change that differs from the margin by less than this share of it counts as about the
+    /// margin.</summary>
     /// <remarks>The seeds that a verdict needs grow without bound as a change nears the margin, so such a change gets
     /// no forecast. The share is a convention.</remarks>
     private const double AboutMargin = 0.25;
@@ -33,7 +37,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
 
     private bool IsMeanCensored { get; init; }
 
-    /// <summary>Whether the metric is one of an upgrade study's observation window, and so is compared by its mean.</summary>
+    /// <summary>Whether the metric is one of an upgrade study's observation window, and so is compared by its
+    /// mean.</summary>
     internal bool IsWindowMetric { get; init; }
 
     /// <summary>Whether the metric is a primary latency over whole runs, whose periods rank the sets instead.</summary>
@@ -106,7 +111,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     /// <summary>Whether the set has a significant loss that is not known to be negligible.</summary>
     internal bool IsBehind => Direction is PairedDirection.Behind && !IsEqual;
 
-    /// <summary>Whether the direction is significant, and it is only open whether the change exceeds the margin.</summary>
+    /// <summary>Whether the direction is significant, and it is only open whether the change exceeds the
+    /// margin.</summary>
     internal bool IsAtMargin { get; init; }
 
     /// <summary>Whether the mean change is about as large as the margin, and may equal it.</summary>
@@ -171,7 +177,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     internal bool IsLikely => Verdict is VerdictKind.Undecided && Difference is { Censoring: CensoringKind.None } change
         && (change.Low > (Margin ?? 0) || change.High < -(Margin ?? 0)) && !(MedianGain > 0 && MeanGain < 0);
 
-    /// <summary>Whether there is no verdict yet, although the difference's interval and mean are within the margin.</summary>
+    /// <summary>Whether there is no verdict yet, although the difference's interval and mean are within the
+    /// margin.</summary>
     internal bool IsSmall => Verdict is VerdictKind.Undecided && !AreTwins && !IsOpenAndCensored && Size <= 1
         && Difference?.Low >= -Margin && Difference.High <= Margin;
 

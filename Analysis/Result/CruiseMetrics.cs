@@ -4,7 +4,8 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The metrics that every report format shows when a scenario compares settings of cruise control, and the tests for such a scenario.</summary>
+/// <summary>The metrics that every report format shows when a scenario compares settings of cruise control, and the
+/// tests for such a scenario.</summary>
 internal static class CruiseMetrics
 {
     /// <summary>The schedule, median and p99 finality latency, and recovery with its overshoot.</summary>
@@ -20,7 +21,8 @@ internal static class CruiseMetrics
     private static readonly MetricDefinition[] ScheduleErrors =
         [EpochEnds.Error, EpochEnds.WorstError, ControllerErrors.Max, ControllerErrors.Min, ControllerErrors.Spread];
 
-    /// <summary>Whether all primary metrics are among <see cref="All"/>, and a primary metric or a limit is about the schedule or the recovery.</summary>
+    /// <summary>Whether all primary metrics are among <see cref="All"/>, and a primary metric or a limit is about the
+    /// schedule or the recovery.</summary>
     public static bool AreRequested(IReadOnlyList<string> primary, IEnumerable<string> limited) =>
         !primary.Select(PeriodMetrics.Plain).Except(All).Any()
         && primary.Concat(limited).Intersect(OfController).Any();
@@ -33,6 +35,7 @@ internal static class CruiseMetrics
     public static bool MovesOnlySchedule(string metric) => Recovery.Has(metric) || ScheduleDrift.Has(metric)
         || ScheduleErrors.Any(error => error.Name == metric);
 
-    /// <summary>Whether to cite a gain before larger ones: true in the base case, which is the network's usual state.</summary>
+    /// <summary>Whether to cite a gain before larger ones: true in the base case, which is the network's usual
+    /// state.</summary>
     public static bool Leads(Contrast gain) => gain.Condition is VariantComparison.BaseCase;
 }

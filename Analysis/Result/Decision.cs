@@ -70,7 +70,8 @@ public sealed record PlacedSet(string Set, SetPlace Place, IReadOnlyList<string>
 }
 
 /// <summary>The recommendation or tie among parameter sets. All commands decide by the same rule.</summary>
-/// <remarks><see cref="DecisionRule"/> makes it. A set is <em>eligible</em> if it meets the limits and does not halt. It <em>beats</em> another if it is better in a primary metric and worse in none.</remarks>
+/// <remarks><see cref="DecisionRule"/> makes it. A set is <em>eligible</em> if it meets the limits and does not halt.
+/// It <em>beats</em> another if it is better in a primary metric and worse in none.</remarks>
 /// <param name="Ranking">All sets, the best first.</param>
 public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> Ranking)
 {
@@ -133,7 +134,8 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// <summary>The sets whose rollout the end of a run cut short. They beat no other.</summary>
     internal IReadOnlyList<string> Unfinished { get; init; } = [];
 
-    /// <summary>The sets whose rollout a stuck node ended; empty if that holds for all sets. They beat only each other.</summary>
+    /// <summary>The sets whose rollout a stuck node ended; empty if that holds for all sets. They beat only each
+    /// other.</summary>
     internal IReadOnlyList<string> Stuck { get; init; } = [];
 
     /// <summary>The latencies that unbeaten sets lower by being slower, the largest difference first.</summary>

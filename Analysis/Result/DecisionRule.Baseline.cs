@@ -1,17 +1,20 @@
 namespace FlowSim.Analysis.Result;
 
-/// <content>The part of the rule that compares the sets with the baseline, to say whether to change anything. DecisionRule.cs has the rest, and defines <c>beats</c> and <c>ahead</c>.</content>
+/// <content>The part of the rule that compares the sets with the baseline, to say whether to change anything.
+/// DecisionRule.cs has the rest, and defines <c>beats</c> and <c>ahead</c>.</content>
 internal sealed partial class DecisionRule
 {
     /// <summary>The baseline or, if that does not compete, the first set that does.</summary>
     private string Incumbent =>
         field ??= conditions[0].Judged.Study.Sets.Prepend(Baseline).FirstOrDefault(sets.Contains, Baseline);
 
-    /// <summary>Whether the incumbent cannot be chosen. An unconfirmed limit is not enough, as it may well be met.</summary>
+    /// <summary>Whether the incumbent cannot be chosen. An unconfirmed limit is not enough, as it may well be
+    /// met.</summary>
     private bool IsIncumbentRuledOut =>
         Exclusion(Incumbent) is SetPlace.BreaksLimit or SetPlace.Halts or SetPlace.SealsIncorrectly;
 
-    /// <summary>Whether an eligible set beats the incumbent: in the metrics, or because the incumbent is ruled out.</summary>
+    /// <summary>Whether an eligible set beats the incumbent: in the metrics, or because the incumbent is ruled
+    /// out.</summary>
     private bool BeatsIncumbent(string set)
     {
         if (beats.Contains((set, Incumbent))) return true;

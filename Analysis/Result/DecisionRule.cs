@@ -4,8 +4,12 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Ranks parameter sets. A set beats another if, across the conditions, it is better in one primary metric and worse in none. A single unbeaten eligible set wins, and several do if each beats the baseline.</summary>
-/// <remarks>The constructor sorts the sets by their estimates, and finds which beats which. <see cref="Decide"/> then excludes the ineligible sets, chooses the outcome from the unbeaten ones, and ranks all. DecisionRule.Baseline.cs compares them with the baseline. A halt never helps a set: censored values count at their worst. Nor does a latency that is lower only because the network is slower.</remarks>
+/// <summary>Ranks parameter sets. A set beats another if, across the conditions, it is better in one primary metric and
+/// worse in none. A single unbeaten eligible set wins, and several do if each beats the baseline.</summary>
+/// <remarks>The constructor sorts the sets by their estimates, and finds which beats which. <see cref="Decide"/> then
+/// excludes the ineligible sets, chooses the outcome from the unbeaten ones, and ranks all. DecisionRule.Baseline.cs
+/// compares them with the baseline. A halt never helps a set: censored values count at their worst. Nor does a latency
+/// that is lower only because the network is slower.</remarks>
 internal sealed partial class DecisionRule
 {
     private readonly IReadOnlyList<VariantComparison> conditions;
@@ -15,7 +19,8 @@ internal sealed partial class DecisionRule
     /// <summary>The sets that their incorrect seals disqualify. They beat no set.</summary>
     private readonly HashSet<string> disqualified;
 
-    /// <summary>The sets whose rollout the run's end cut short beat no set. Those whose rollout a stuck node ended beat only each other.</summary>
+    /// <summary>The sets whose rollout the run's end cut short beat no set. Those whose rollout a stuck node ended beat
+    /// only each other.</summary>
     private readonly string[] unfinished, stuck;
 
     /// <summary>All sets, those with the best point estimates first, and then those with the fewest symptoms.</summary>
@@ -161,7 +166,8 @@ internal sealed partial class DecisionRule
            select set == Baseline ? (other, set, Compare(other, set)) : (set, other, Compare(set, other)),
     ];
 
-    /// <summary>The leader of each primary metric and condition. If the limits leave no set, those without a halt are still compared.</summary>
+    /// <summary>The leader of each primary metric and condition. If the limits leave no set, those without a halt are
+    /// still compared.</summary>
     private IEnumerable<MetricLead> Leads(PlacedSet[] ranking)
     {
         string[] able = [.. ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set)
@@ -217,7 +223,8 @@ internal sealed partial class DecisionRule
             ? DecisionOutcome.Unranked
             : DecisionOutcome.Inconclusive;
 
-    /// <summary>The latencies that unbeaten sets lower by being slower. Such a set cannot win, as its lead over a third set may have the same cause.</summary>
+    /// <summary>The latencies that unbeaten sets lower by being slower. Such a set cannot win, as its lead over a third
+    /// set may have the same cause.</summary>
     private IEnumerable<Contrast> FalseGains(string[] front, string[] eligible) =>
         from set in front
         where CountFaster(set) > 0
@@ -227,7 +234,8 @@ internal sealed partial class DecisionRule
         where contrast is { IsDueToSlowness: true, Difference.Value: < 0 }
         select contrast;
 
-    /// <summary>A set's place, lowered if it would break a limit or be beaten with its censored runs at their worst.</summary>
+    /// <summary>A set's place, lowered if it would break a limit or be beaten with its censored runs at their
+    /// worst.</summary>
     private SetPlace PlaceAtWorst(PlacedSet set, string[] eligible)
     {
         if (set.Place is SetPlace.Winner || set.IsRuledOut) return set.Place;
@@ -252,7 +260,8 @@ internal sealed partial class DecisionRule
 
     private bool FailsMore(string set, string other) => !IsUntested(other) && harms.FailsMore(set, other).Any();
 
-    /// <summary>Whether a set lacks a period that the other has, such as that after the recovery. It might be worse there.</summary>
+    /// <summary>Whether a set lacks a period that the other has, such as that after the recovery. It might be worse
+    /// there.</summary>
     private bool SettlesLater(string set, string other) =>
         conditions.Any(variant => variant.Judged.LacksPeriod(set) && !variant.Judged.LacksPeriod(other));
 
@@ -261,7 +270,8 @@ internal sealed partial class DecisionRule
     private static bool IsCutShort(VariantComparison variant, string set) =>
         HarmComparison.RunsOf(variant, set).Any(CensoredValues.IsHalted);
 
-    /// <summary>The primary metrics that no set measured. A latency is measured if any of its ranking periods is.</summary>
+    /// <summary>The primary metrics that no set measured. A latency is measured if any of its ranking periods
+    /// is.</summary>
     private IEnumerable<string> Unmeasured() =>
         (from variant in conditions
          from metric in variant.Judged.Deciding
@@ -272,7 +282,8 @@ internal sealed partial class DecisionRule
             metric.Baseline.Estimate is null && metric.Others.All(other => other.Figure.Estimate is null)))
         .Select(same => same.First().Metric.Name);
 
-    /// <summary>Whether there is a loss. A suspected one counts, as the adjustment for multiplicity may hide it.</summary>
+    /// <summary>Whether there is a loss. A suspected one counts, as the adjustment for multiplicity may hide
+    /// it.</summary>
     private static bool MayLose(Contrast[] contrasts) =>
         contrasts.Any(contrast => contrast.IsCost || contrast.IsSuspect);
 
@@ -298,7 +309,8 @@ internal sealed partial class DecisionRule
         return !IsTradeOff(contrasts) && contrasts.Any(contrast => contrast.IsCost) ? (other, set) : (set, other);
     }
 
-    /// <summary>The set to compare a leader with: the baseline if the leader beats it, else the best set it beats.</summary>
+    /// <summary>The set to compare a leader with: the baseline if the leader beats it, else the best set it
+    /// beats.</summary>
     private string? ReferenceOf(string set, string[] eligible) =>
         eligible.Concat(sets).Prepend(Baseline).FirstOrDefault(other => beats.Contains((set, other)))
         ?? sets.Prepend(Baseline).FirstOrDefault(other => other != set);
@@ -333,7 +345,8 @@ internal sealed partial class DecisionRule
         return variant.Judged.Broken[at].All > 0 || variant.Judged.Groups[at].Runs.Any(Harm.EndsHalted);
     }
 
-    /// <summary>A set's point estimates in equivalence margins, summed over the primary metrics and conditions; lower is better. It leaves out metrics of disturbances that differ between the sets.</summary>
+    /// <summary>A set's point estimates in equivalence margins, summed over the primary metrics and conditions; lower
+    /// is better. It leaves out metrics of disturbances that differ between the sets.</summary>
     private double Score(string set) => conditions.Sum(variant => variant.Judged.Deciding
         .Where(metric => !metric.Others.Any(other => other.IsCostOfChange))
         .Where(metric => !metric.Against.Any(others => others.Any(other => other.IsDiluted)))

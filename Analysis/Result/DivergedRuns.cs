@@ -3,7 +3,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Compares sets, paired by seed, in their share of runs in which a node diverged. This is tested whichever metrics are primary.</summary>
+/// <summary>Compares sets, paired by seed, in their share of runs in which a node diverged. This is tested whichever
+/// metrics are primary.</summary>
 internal sealed class DivergedRuns
 {
     public static readonly DivergedRuns None = new([], []);

@@ -15,7 +15,8 @@ namespace FlowSim.Analysis.Result;
 public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IReadOnlyList<ArmDowntime> Arms,
     double UnseenOutageSeconds, IReadOnlyList<BreakEven> BreakEvens)
 {
-    /// <summary>The groups of competing arms: each sweep point has a group of all arms and, if flow-go lacks some, a group of those that it supports.</summary>
+    /// <summary>The groups of competing arms: each sweep point has a group of all arms and, if flow-go lacks some, a
+    /// group of those that it supports.</summary>
     internal IReadOnlyList<DowntimeRanking> Contests { get; init; } = [];
 
     /// <summary>Computes the downtime terms; null if no condition has a probability.</summary>

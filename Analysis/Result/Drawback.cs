@@ -24,8 +24,10 @@ public enum DrawbackKind
     MoreBlocks,
 }
 
-/// <summary>A caveat about choosing a set: a metric in which it is worse than a reference set, or much changed.</summary>
-/// <remarks><see cref="FindAll"/> compares the two sets in each metric that is worth checking. It skips secondary metrics that only restate an input, such as the view time, and grades the others by <see cref="KindOf"/>.</remarks>
+/// <summary>A caveat about choosing a set: a metric in which it is worse than a reference set, or much
+/// changed.</summary>
+/// <remarks><see cref="FindAll"/> compares the two sets in each metric that is worth checking. It skips secondary
+/// metrics that only restate an input, such as the view time, and grades the others by <see cref="KindOf"/>.</remarks>
 /// <param name="Contrast">The set compared with another, under the condition in which the effect is largest.</param>
 public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
 {
@@ -87,7 +89,8 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         }
     }
 
-    /// <summary>The primary metrics, and the secondary ones that reports show. If periods rank the sets, a latency is checked during and after the disturbance, and not over the whole run.</summary>
+    /// <summary>The primary metrics, and the secondary ones that reports show. If periods rank the sets, a latency is
+    /// checked during and after the disturbance, and not over the whole run.</summary>
     private static IEnumerable<ComparedMetric> Tested(StudyComparison comparison)
     {
         bool isByPeriod = comparison.Deciding.Any(compared => PeriodMetrics.Find(compared.Metric.Name) is not null)
@@ -99,7 +102,8 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
             if (isByPeriod && PeriodMetrics.IsLatency(metric.Name)) return false;
             if (isByPeriod && PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.After } part)
                 return comparison.IsReported(part.Latency);
-            // A harm that lasts longer is no worse in its worst two minutes, so only the count of slow transactions shows it.
+            // A harm that lasts longer is no worse in its worst two minutes, so only the count of slow transactions
+            // shows it.
             if (metric == TransactionHarm.Slow) return true;
             if (metric == BlockShares.Min && !comparison.IsUpgrade) return true;
             // Interventions are only a part of the operators' actions, which are checked instead.

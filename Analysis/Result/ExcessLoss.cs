@@ -5,7 +5,8 @@ using MathNet.Numerics.Distributions;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The finding that a set's mean share of refused and lost transactions exceeds a rival's under the same condition.</summary>
+/// <summary>The finding that a set's mean share of refused and lost transactions exceeds a rival's under the same
+/// condition.</summary>
 /// <param name="P">The p-value of the paired t test.</param>
 /// <param name="IsOverTwice">Whether the set's share is over twice the rival's.</param>
 internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bool IsOverTwice)
@@ -22,7 +23,9 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
     public static IEnumerable<ExcessLoss> Find(IReadOnlyList<ScopedRuns> study, ScopedRuns sample) =>
         Tested.GetValue(study, TestAll)[sample.Scope];
 
-    /// <summary>Compares every set that loses transactions with every rival, and marks the significant excesses by the Benjamini-Hochberg procedure. Bonferroni's would miss the real losses of a sweep with few seeds; if all losses are equal, the two are equally strict.</summary>
+    /// <summary>Compares every set that loses transactions with every rival, and marks the significant excesses by the
+    /// Benjamini-Hochberg procedure. Bonferroni's would miss the real losses of a sweep with few seeds; if all losses
+    /// are equal, the two are equally strict.</summary>
     private static ILookup<FindingScope, ExcessLoss> TestAll(IReadOnlyList<ScopedRuns> study)
     {
         ExcessLoss?[] comparisons =

@@ -5,7 +5,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>An arm's <see cref="ArmExposure"/> as result.json has it. A node's start is <em>exposed</em> if it leads the node to execute blocks by the wrong rules, so that it may diverge.</summary>
+/// <summary>An arm's <see cref="ArmExposure"/> as result.json has it. A node's start is <em>exposed</em> if it leads
+/// the node to execute blocks by the wrong rules, so that it may diverge.</summary>
 /// <param name="GrowsWithWindow">Whether a longer window would count more divergences.</param>
 /// <param name="ExposedStartsPerUpgrade">Null unless exposure ends by itself.</param>
 /// <param name="RiskPerExposedStart">Null without an exposed start.</param>
@@ -23,7 +24,8 @@ internal sealed record ExposureResult(ExposureSource Source, bool GrowsWithWindo
     }
 }
 
-/// <summary>The risk of divergence that the formula gives, averaged over the cases behind a rate, such as rejoins. It is shown beside the observed rate, and ranks no set.</summary>
+/// <summary>The risk of divergence that the formula gives, averaged over the cases behind a rate, such as rejoins. It
+/// is shown beside the observed rate, and ranks no set.</summary>
 internal sealed record CalculatedRisk(string Metric, double Value, CensoringKind Censoring)
 {
     /// <summary>An arm's risks; none with a bug, or where exposure does not end.</summary>
@@ -36,5 +38,6 @@ internal sealed record CalculatedRisk(string Metric, double Value, CensoringKind
     ];
 }
 
-/// <summary>The risk of one kind of exposed start, and the nodes whose first divergence followed such a start.</summary>
+/// <summary>The risk of one kind of exposed start, and the nodes whose first divergence followed such a
+/// start.</summary>
 internal sealed record StartRisk(CaseKind Kind, RateResult Risk, int DivergedNodes);

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Comparison;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Halt risk and downtime by the share of chunks whose results a release changes. They are estimated from each run's count of critical chunks: those that would halt the chain if their result changed.</summary>
+/// <summary>Halt risk and downtime by the share of chunks whose results a release changes. They are estimated from each
+/// run's count of critical chunks: those that would halt the chain if their result changed.</summary>
 /// <param name="Arms">Each set under each condition, and then weighted by the conditions' chances.</param>
 /// <param name="BreakEvens">The shares at which another set has the least expected downtime: weighted if
 /// possible, otherwise in the base case.</param>

@@ -6,10 +6,12 @@ using MathNet.Numerics.Distributions;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Compares the harms of parameter sets, such as halts and incorrect seals, over all conditions. It keeps a set from winning on downtime by failing in a way that causes none.</summary>
+/// <summary>Compares the harms of parameter sets, such as halts and incorrect seals, over all conditions. It keeps a
+/// set from winning on downtime by failing in a way that causes none.</summary>
 internal sealed class HarmComparison
 {
-    /// <summary>The failures that can spare a set downtime: an upgrade that is called off, and a sealed incorrect result.</summary>
+    /// <summary>The failures that can spare a set downtime: an upgrade that is called off, and a sealed incorrect
+    /// result.</summary>
     private static readonly Harm[] Failures = [Harm.CalledOff, Harm.IncorrectSeal];
 
     private readonly IReadOnlyList<VariantComparison> conditions;

@@ -1,6 +1,7 @@
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The operators with so much consensus weight that the quorum is lost if one of them upgrades late, and how often one was late in a set's runs.</summary>
+/// <summary>The operators with so much consensus weight that the quorum is lost if one of them upgrades late, and how
+/// often one was late in a set's runs.</summary>
 /// <param name="Condition">Null for the base case.</param>
 /// <param name="All">The operators, with their shares of the consensus weight.</param>
 /// <param name="Chance">The chance that a seed makes any of them late; null if a selector draws nodes.</param>

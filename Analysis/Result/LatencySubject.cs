@@ -12,7 +12,8 @@ internal static class LatencySubject
     private static readonly string[] OfClients = [ClientLatencies.Finality.Name, "tx-seal-p50"];
     private static readonly string[] OfBlocks = [ArrivalObserver.FinalP50.Name, ArrivalObserver.SealedP50.Name];
 
-    /// <summary>The delays that are measured only over whole runs, and not before, during and after a disturbance.</summary>
+    /// <summary>The delays that are measured only over whole runs, and not before, during and after a
+    /// disturbance.</summary>
     private static readonly MetricDefinition[] OtherDelays =
     [
         FinalityTimes.FirstMean, PipelineMetrics.SealingLag, PipelineMetrics.SealingLagMax, ViewTimes.P50,
@@ -23,7 +24,8 @@ internal static class LatencySubject
     public static bool DescribesSets(ScenarioResult result) => result.Subject.IsUpgrade()
         || result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout;
 
-    /// <summary>Whether the answer is about latency. Time compression distorts latencies, so a compressed upgrade is about them only if it names one.</summary>
+    /// <summary>Whether the answer is about latency. Time compression distorts latencies, so a compressed upgrade is
+    /// about them only if it names one.</summary>
     public static bool IsAboutLatency(ScenarioResult result)
     {
         if (!DescribesSets(result)) return false;
@@ -40,7 +42,8 @@ internal static class LatencySubject
     public static string[] Deciding(ScenarioResult result) => [.. result.Decides.Select(PeriodMetrics.Plain)
         .Where(PeriodMetrics.IsLatency).Distinct()];
 
-    /// <summary>The primary latencies, or else the median times to finality and to the seal. Those are of transactions, unless none were measured or a release changes only processing times; then they are of blocks.</summary>
+    /// <summary>The primary latencies, or else the median times to finality and to the seal. Those are of transactions,
+    /// unless none were measured or a release changes only processing times; then they are of blocks.</summary>
     public static string[] Latencies(ScenarioResult result)
     {
         if (Deciding(result) is [_, ..] named) return named;
@@ -62,7 +65,8 @@ internal static class LatencySubject
         return [.. Deciding(result).Append(FinalityTimes.P50.Name).Union(latencies)];
     }
 
-    /// <summary>Whether a release changes only processing times. The first measure of its impact is then the blocks' finalization time.</summary>
+    /// <summary>Whether a release changes only processing times. The first measure of its impact is then the blocks'
+    /// finalization time.</summary>
     private static bool ChangesOnlyProcessing(ScenarioResult result) =>
         result.Divergence?.Arms.Select(arm => arm.Impact?.Measures.FirstOrDefault()?.Name)
             .FirstOrDefault(name => name is not null) is RolloutImpact.Finality;

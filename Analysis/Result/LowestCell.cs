@@ -7,14 +7,17 @@ namespace FlowSim.Analysis.Result;
 /// <summary>The cell of a sweep with the lowest estimate of the first primary metric, or the highest if that is better.
 /// </summary>
 /// <param name="Ties">The number of other cells with the same estimate.</param>
-/// <param name="Own">The cell with the values that the scenario has outside its sweep; null if no cell has them, or that cell has no estimate.</param>
-/// <param name="Change">The paired difference of <paramref name="Cell"/> from <paramref name="Own"/>; null if it was not tested.</param>
+/// <param name="Own">The cell with the values that the scenario has outside its sweep; null if no cell has them, or
+/// that cell has no estimate.</param>
+/// <param name="Change">The paired difference of <paramref name="Cell"/> from <paramref name="Own"/>; null if it was
+/// not tested.</param>
 internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties, MetricEstimate? Own, Contrast? Change)
 {
     /// <summary>With fewer cells, naming the best would only repeat the verdict.</summary>
     public const int MinCells = 3;
 
-    /// <summary>Finds the best cell under the first condition with estimates; null if the cells are few, all have one value, or all are censored.</summary>
+    /// <summary>Finds the best cell under the first condition with estimates; null if the cells are few, all have one
+    /// value, or all are censored.</summary>
     public static LowestCell? Of(ScenarioResult result, StudyComparison comparison, Lazy<string?>? ownCell)
     {
         string[] swept = [.. result.Sets.Where(set => result.LevelsOf(set).Any())];

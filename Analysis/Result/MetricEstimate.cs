@@ -40,7 +40,8 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// <summary>The number of censored runs, if they affect the value.</summary>
     public int CensoredRuns { get; init; }
 
-    /// <summary>For a latency quantile that falls on refused or lost transactions, the median run's counts of them.</summary>
+    /// <summary>For a latency quantile that falls on refused or lost transactions, the median run's counts of
+    /// them.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal EndlessWaits? Never { get; init; }
 
@@ -50,7 +51,8 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     internal IntervalEstimate Between(SetEstimate set, SetEstimate reference) =>
         this with { IsEndless = Value != 0 && (set.Estimate?.Never ?? reference.Estimate?.Never) is not null };
 
-    /// <summary>Converts a metric's estimate. Unlike <see cref="OfLimited"/>, it drops the confidence interval of a mean failure count.</summary>
+    /// <summary>Converts a metric's estimate. Unlike <see cref="OfLimited"/>, it drops the confidence interval of a
+    /// mean failure count.</summary>
     internal static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric)
     {
         if (estimate is null) return null;
@@ -221,7 +223,8 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
 
     internal MetricDefinition Quantity => Source?.Quantity ?? MetricCatalogue.Named(Metric);
 
-    /// <summary>One result for each limit and condition that a set's estimate may break, or that some of its runs break; the worst first.</summary>
+    /// <summary>One result for each limit and condition that a set's estimate may break, or that some of its runs
+    /// break; the worst first.</summary>
     internal static IEnumerable<LimitResult> FindAll(SetStanding set) =>
         from at in set.Breaches.Select(candidate => (candidate.Limit, candidate.Condition))
             .Union(set.Rare.Select(rareBreach => (rareBreach.Limit, rareBreach.Condition)))

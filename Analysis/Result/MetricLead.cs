@@ -15,7 +15,9 @@ internal sealed record MetricLead(
     /// <summary>The comparisons with the eligible sets that it does not beat.</summary>
     public IEnumerable<Contrast> Ties => Rivals.Where(contrast => !IsWin(contrast));
 
-    /// <summary>Chooses the leader; null if no two sets are compared. Among the unbeaten sets it prefers one that beats the baseline, and then one that beats any eligible set, so that a noisy estimate cannot hide a verdict.</summary>
+    /// <summary>Chooses the leader; null if no two sets are compared. Among the unbeaten sets it prefers one that beats
+    /// the baseline, and then one that beats any eligible set, so that a noisy estimate cannot hide a
+    /// verdict.</summary>
     /// <param name="eligible">The sets that may lead, the best estimate first.</param>
     /// <param name="between">Compares a set with another; null if the metric does not compare them.</param>
     public static MetricLead? Of(

@@ -3,8 +3,10 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>What became of a node after it went offline, was restored or joined in one run, as result.json has it. Times are in real seconds, also under time compression, and null for what did not happen.</summary>
-/// <param name="CatchUpSeconds">The time from its return until it caught up. Null under time compression, with which a node misses fewer blocks.</param>
+/// <summary>What became of a node after it went offline, was restored or joined in one run, as result.json has it.
+/// Times are in real seconds, also under time compression, and null for what did not happen.</summary>
+/// <param name="CatchUpSeconds">The time from its return until it caught up. Null under time compression, with which a
+/// node misses fewer blocks.</param>
 /// <param name="SwitchSeconds">When it became a member, or ceased to be one.</param>
 internal sealed record NodeFateResult(ulong Seed, string Node, Role Role, FateKind Kind, FateEnding Ending,
     bool IsRandom, double? BackSeconds, double? CatchUpSeconds, double? DivergedSeconds, double? SwitchSeconds)

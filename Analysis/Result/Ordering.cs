@@ -54,7 +54,8 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
     /// <summary>The roles whose results depend on the execution rules.</summary>
     internal static IReadOnlyList<Role> Roles { get; } = [Role.Execution, Role.Verification];
 
-    /// <summary>Every distinct ordering in canonical form, sorted by role, event, time and state. A study's sets have the same order.</summary>
+    /// <summary>Every distinct ordering in canonical form, sorted by role, event, time and state. A study's sets have
+    /// the same order.</summary>
     internal static IReadOnlyList<Ordering> All { get; } =
     [
         .. from role in Roles

@@ -54,7 +54,9 @@ public sealed record ScreenedStratum(NodeRange LostNodes, int Schedules, double 
         new(Schedules, risk?.Events ?? 0, risk?.Runs ?? 0) { Unknown = risk?.ForkedRuns + risk?.UnfinishedRuns ?? 0 };
 }
 
-/// <summary>The result of screening: many random operator schedules (when nodes restart, are restored or join) are drawn without simulating them, and stratified by how many execution nodes they are predicted to make diverge or get stuck.</summary>
+/// <summary>The result of screening: many random operator schedules (when nodes restart, are restored or join) are
+/// drawn without simulating them, and stratified by how many execution nodes they are predicted to make diverge or get
+/// stuck.</summary>
 /// <param name="Strategy">The strategy under which the prediction is made; null if screening helps no strategy.</param>
 /// <param name="Schedules">The number of schedules screened to estimate the weights.</param>
 /// <param name="Strata">In descending order of lost nodes.</param>

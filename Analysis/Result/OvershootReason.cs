@@ -18,7 +18,8 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
     /// Asking it of all pairs would let one unusual seed remove it.</remarks>
     private const double MinSeeds = 0.75;
 
-    /// <summary>The reason under the first condition that has one; null if none has, or the recovery time is not a primary metric.</summary>
+    /// <summary>The reason under the first condition that has one; null if none has, or the recovery time is not a
+    /// primary metric.</summary>
     public static OvershootReason? Find(ScenarioResult result)
     {
         if (result is not { Subject: AnswerSubject.Metrics, Curve: null, Decision: { } decision }) return null;
@@ -46,7 +47,8 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
         return holds ? new OvershootReason(condition, first, later) : null;
     }
 
-    /// <summary>Whether a set recovers sooner than another: significantly or likely, and in the median by more than the margin.</summary>
+    /// <summary>Whether a set recovers sooner than another: significantly or likely, and in the median by more than the
+    /// margin.</summary>
     private static bool IsSooner(ScenarioResult result, string set, string other, string condition)
     {
         Contrast? contrast = result.Find(Recovery.Time.Name, set, condition)?.VersusBaseline

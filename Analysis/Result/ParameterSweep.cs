@@ -7,16 +7,19 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Sets">The swept sets, the lowest value first.</param>
 internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
 {
-    /// <summary>The consecutive sets that meet the limits. They ascend if a higher value breaks a limit, and otherwise descend.</summary>
+    /// <summary>The consecutive sets that meet the limits. They ascend if a higher value breaks a limit, and otherwise
+    /// descend.</summary>
     public IReadOnlyList<string> Range { get; private init; } = [];
 
-    /// <summary>The ends of that range beyond which a value breaks a limit. If no value does, the ends that are not the baseline.</summary>
+    /// <summary>The ends of that range beyond which a value breaks a limit. If no value does, the ends that are not the
+    /// baseline.</summary>
     public IReadOnlyList<string> Thresholds { get; private init; } = [];
 
     /// <summary>The drawbacks of the thresholds, each against the set that <see cref="ReferenceFor"/> gives.</summary>
     public IReadOnlyList<Drawback> Costs { get; private init; } = [];
 
-    /// <summary>Adds the sweep and the costs of its thresholds to a result, if its sets sweep exactly one numeric parameter.</summary>
+    /// <summary>Adds the sweep and the costs of its thresholds to a result, if its sets sweep exactly one numeric
+    /// parameter.</summary>
     public static ScenarioResult AddedTo(ScenarioResult result, StudyComparison comparison)
     {
         FactorLevel[] levels = [.. result.Sets.SelectMany(result.LevelsOf)];

@@ -5,6 +5,7 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Sentence">What is wrong, and what to write instead.</param>
 internal sealed record PlanCaveat(string Cause, string Sentence)
 {
-    /// <summary>The condition, or the variant of an assumption, that the warning is about; null for the base case.</summary>
+    /// <summary>The condition, or the variant of an assumption, that the warning is about; null for the base
+    /// case.</summary>
     public string? Condition { get; init; }
 }

@@ -5,7 +5,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Gives the divergence rates that reports print the form of metric estimates, so that they can be looked up like any metric even if the scenario does not name them.</summary>
+/// <summary>Gives the divergence rates that reports print the form of metric estimates, so that they can be looked up
+/// like any metric even if the scenario does not name them.</summary>
 internal static class PrintedRates
 {
     private static readonly ListIndex<DivergenceArm, (string, string)> ByName = new(arm => (arm.Scenario, arm.Set));
@@ -19,7 +20,8 @@ internal static class PrintedRates
         return result.Divergence is { Arms: var arms } ? ByName.Find(arms, (scenario, set)).FirstOrDefault() : null;
     }
 
-    /// <summary>The estimate of a metric that runs record only if the scenario names it; null for other metrics, or if nothing was counted.</summary>
+    /// <summary>The estimate of a metric that runs record only if the scenario names it; null for other metrics, or if
+    /// nothing was counted.</summary>
     public static MetricEstimate? Find(ScenarioResult result, string metric, string set, string? condition)
     {
         if (!MetricCatalogue.IsOnRequest(metric) || ArmOf(result, set, condition) is not { } arm) return null;

@@ -43,7 +43,8 @@ internal static class Qualification
     public static Qualifier[] OfStudy(bool isBiased, bool isInFlowGo) =>
         Present((Qualifier.CompressionBias, isBiased), (Qualifier.NotInFlowGo, !isInFlowGo));
 
-    /// <summary><see cref="Qualifier.ByCriticalChunks"/> if a set's value of a metric is estimated that way; otherwise none.</summary>
+    /// <summary><see cref="Qualifier.ByCriticalChunks"/> if a set's value of a metric is estimated that way; otherwise
+    /// none.</summary>
     public static Qualifier[] OfRisk(ScenarioResult? result, string set, string? condition, string? metric)
     {
         if (metric is null || result?.HaltRisk is not { } risk) return [];
@@ -66,7 +67,9 @@ internal static class Qualification
         }
     }
 
-    /// <summary>Whether time compression may bias a metric. Durations and losses may be biased, because the times of the protocol and of its clients are never compressed. Any metric may be if the factor exceeds the study's limit.</summary>
+    /// <summary>Whether time compression may bias a metric. Durations and losses may be biased, because the times of
+    /// the protocol and of its clients are never compressed. Any metric may be if the factor exceeds the study's
+    /// limit.</summary>
     public static bool IsBiased(TimeCompression? compression, MetricDefinition metric)
     {
         if (compression is null) return false;

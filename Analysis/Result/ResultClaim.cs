@@ -2,7 +2,8 @@ using System.Text.Json.Serialization;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The sections of a report's summary, in their order. The first four make up the Answer. result.json stores these names.</summary>
+/// <summary>The sections of a report's summary, in their order. The first four make up the Answer. result.json stores
+/// these names.</summary>
 internal enum Section : byte
 {
     /// <summary>The answer to what the file asks.</summary>

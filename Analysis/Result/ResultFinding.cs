@@ -57,7 +57,8 @@ public sealed record FindingScope(string? Set = null, string? Condition = null)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Stratum? Stratum { get; init; }
 
-    /// <summary>The stratum's range of execution nodes predicted to diverge or get stuck; null unless stratified by orderings.</summary>
+    /// <summary>The stratum's range of execution nodes predicted to diverge or get stuck; null unless stratified by
+    /// orderings.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NodeRange? LostNodes { get; init; }
 }
@@ -90,13 +91,15 @@ public sealed record FindingEvidence(int? Runs = null, int? OfRuns = null)
 /// <summary>The runs of one set under one condition, in which detectors look for findings.</summary>
 internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement> Runs)
 {
-    /// <summary>The number of runs whose epoch switchovers are kept. Charts merge those into bands, for which a sample of the runs will do.</summary>
+    /// <summary>The number of runs whose epoch switchovers are kept. Charts merge those into bands, for which a sample
+    /// of the runs will do.</summary>
     private const int MaxTimelines = 20;
 
     private static readonly DurationHistogram NoFinality = new();
     private static readonly ViewSeries NoViews = new(1, []);
 
-    /// <summary>Caches <see cref="Symptoms"/>. An instance field would change the record's equality, and be stale in a copy with other <c>Runs</c>.</summary>
+    /// <summary>Caches <see cref="Symptoms"/>. An instance field would change the record's equality, and be stale in a
+    /// copy with other <c>Runs</c>.</summary>
     private static readonly ConditionalWeakTable<IReadOnlyList<Measurement>, IReadOnlyList<SharedSymptom>> Judged = [];
 
     /// <summary>The symptoms of these runs, most severe first.</summary>

@@ -2,7 +2,8 @@ using System.Text.Json.Serialization;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>What went wrong. A result lists its problems in this order. Released builds expose the members' numeric values, so add new kinds at the end.</summary>
+/// <summary>What went wrong. A result lists its problems in this order. Released builds expose the members' numeric
+/// values, so add new kinds at the end.</summary>
 public enum ProblemKind
 {
     /// <summary>FlowSim violated an invariant or was not reproducible.</summary>
@@ -97,7 +98,8 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NodeRange? LostNodes { get; init; }
 
-    /// <summary>The status that it gives the command, unless only unselected runs have it. A halt that the scenario allows is ok.</summary>
+    /// <summary>The status that it gives the command, unless only unselected runs have it. A halt that the scenario
+    /// allows is ok.</summary>
     public ResultStatus Status { get; init; }
 
     /// <summary>The earliest onset over the affected runs, in real time.</summary>
@@ -141,7 +143,8 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>All runs that have the problem, if their measurements alone do not show that.</summary>
     internal Measures.RunKey[]? Affected { get; init; }
 
-    /// <summary>The nodes that were offline at the end but due back, summed over runs; null for other problems.</summary>
+    /// <summary>The nodes that were offline at the end but due back, summed over runs; null for other
+    /// problems.</summary>
     internal int? Nodes { get; init; }
 
     /// <summary>Whether some of the nodes that were due back could still have diverged.</summary>
@@ -175,7 +178,8 @@ public sealed record ExpectationResult(string Metric, string? Set, double? Min, 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Than { get; init; }
 
-    /// <summary>Whether it bounds the metric's own value in the base case, and not a change or a value under a condition.</summary>
+    /// <summary>Whether it bounds the metric's own value in the base case, and not a change or a value under a
+    /// condition.</summary>
     internal bool IsPlain => Than is null && !HasConditions;
 
     internal bool HasConditions { get; init; }

@@ -3,12 +3,15 @@ using FlowSim.Analysis.Divergence;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>One simulated point of a <see cref="RiskCurve"/>: the exposed starts with the same swept value or time offline, or else those about equally far behind the activation.</summary>
+/// <summary>One simulated point of a <see cref="RiskCurve"/>: the exposed starts with the same swept value or time
+/// offline, or else those about equally far behind the activation.</summary>
 /// <param name="SecondsBehind">The median over those starts.</param>
 /// <param name="Censored">Starts that might still have diverged.</param>
 internal sealed record RiskBin(double SecondsBehind, Frequency Diverged, int Censored);
 
-/// <summary>The risk that a node diverges after an exposed start (one that makes it apply the wrong rules), against how far it is behind the activation: by the formula 1 − (1 − p)^chunks, and as simulated. It pools the arms that have the same release, load and view time.</summary>
+/// <summary>The risk that a node diverges after an exposed start (one that makes it apply the wrong rules), against how
+/// far it is behind the activation: by the formula 1 − (1 − p)^chunks, and as simulated. It pools the arms that have
+/// the same release, load and view time.</summary>
 /// <param name="ChunksPerBlock">The mean over the blocks that exposed processes executed.</param>
 internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IReadOnlyList<ExposedStart> Starts)
 {

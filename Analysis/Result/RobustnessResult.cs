@@ -13,7 +13,8 @@ namespace FlowSim.Analysis.Result;
 public sealed record RobustnessResult(
     IReadOnlyList<string> Tested, IReadOnlyList<RobustnessCase> Cases, IReadOnlyList<WorstCase> WorstCases)
 {
-    /// <summary>The tested sets that lose under no condition or model variant. None is robust unless each variant takes effect in every set, some variant changes a run, and the sets can differ.</summary>
+    /// <summary>The tested sets that lose under no condition or model variant. None is robust unless each variant takes
+    /// effect in every set, some variant changes a run, and the sets can differ.</summary>
     public IReadOnlyList<string> Robust
     {
         get
@@ -24,7 +25,8 @@ public sealed record RobustnessResult(
         }
     }
 
-    /// <summary>The cases that tested something. It leaves out those that repeat the runs and losers of an earlier case, and those that some set overrides and that have no loser.</summary>
+    /// <summary>The cases that tested something. It leaves out those that repeat the runs and losers of an earlier
+    /// case, and those that some set overrides and that have no loser.</summary>
     internal IReadOnlyList<RobustnessCase> Counted =>
     [
         .. Cases.Where(variant => !variant.IsUntested || variant.Losses.Count > 0)
@@ -110,7 +112,8 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
     internal string? Digests { get; private init; }
 
     /// <summary>Decides between the competing sets in one case.</summary>
-    /// <param name="ranking">The metrics that rank the sets in any case. Those of periods are estimated too, after the primary metrics.</param>
+    /// <param name="ranking">The metrics that rank the sets in any case. Those of periods are estimated too, after the
+    /// primary metrics.</param>
     internal static RobustnessCase Of(VariantComparison variant, IReadOnlyList<string> among,
         MetricDefinition[] ranking)
     {

@@ -5,7 +5,8 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>A row of <c>all-runs.csv</c>.</summary>
-/// <param name="Key">The run's key. Its scenario name includes any condition or model variant, as in <c>name@condition</c>.</param>
+/// <param name="Key">The run's key. Its scenario name includes any condition or model variant, as in
+/// <c>name@condition</c>.</param>
 /// <param name="Run">Null if the run has no result.</param>
 internal sealed record RunRow(RunKey Key, Measurement? Run)
 {

@@ -4,11 +4,13 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The latency budget of one set under one condition, as result.json has it: the transactions' mean time to seal, split into the stages of the pipeline.</summary>
+/// <summary>The latency budget of one set under one condition, as result.json has it: the transactions' mean time to
+/// seal, split into the stages of the pipeline.</summary>
 /// <param name="Condition">Null for the base case.</param>
 /// <param name="IsStored">False if the record of some run lacks its budget.</param>
 /// <param name="Runs">The runs that sealed a transaction. Each has the same weight.</param>
-/// <param name="LeftOut">The share of all runs' transactions that have no time to seal, and so are not in the means; null if not stored.</param>
+/// <param name="LeftOut">The share of all runs' transactions that have no time to seal, and so are not in the means;
+/// null if not stored.</param>
 internal sealed record SampleBudget(string Set, string? Condition, bool IsStored, int Runs, double? LeftOut)
 {
     /// <summary>The name of each <see cref="LatencyStage"/> in data files.</summary>
@@ -33,7 +35,8 @@ internal sealed record SampleBudget(string Set, string? Condition, bool IsStored
         return Estimate.OfMean(differences, "") is { Low: > 0 } or { High: < 0 };
     }
 
-    /// <summary>The budgets of the samples with transactions. None for a study of a rare cause, whose seeds are selected.</summary>
+    /// <summary>The budgets of the samples with transactions. None for a study of a rare cause, whose seeds are
+    /// selected.</summary>
     public static SampleBudget[] All(ScenarioResult result) => result.RareCause is not null ? []
         : [.. result.Samples.Select(Of).OfType<SampleBudget>()];
 

@@ -5,7 +5,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The health of one set's runs under one condition, as result.json has it: their symptoms, stalls and overloads, and what became of their transactions and nodes.</summary>
+/// <summary>The health of one set's runs under one condition, as result.json has it: their symptoms, stalls and
+/// overloads, and what became of their transactions and nodes.</summary>
 /// <param name="Condition">Null for the base case.</param>
 /// <param name="NotStored">The indicators that the records of some runs lack.</param>
 /// <param name="PlannedPauseSeconds">The longest pause of over a minute that was planned, and so is no symptom.</param>

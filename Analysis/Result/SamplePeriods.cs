@@ -5,7 +5,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>How disturbances, such as faults and rollouts, divide the runs of one set and condition into periods: before, during, and after the recovery. Times are medians over runs, in simulated seconds.</summary>
+/// <summary>How disturbances, such as faults and rollouts, divide the runs of one set and condition into periods:
+/// before, during, and after the recovery. Times are medians over runs, in simulated seconds.</summary>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
 internal sealed record SamplePeriods(string Set, string Condition)
 {
@@ -56,7 +57,8 @@ internal sealed record SamplePeriods(string Set, string Condition)
     private IEnumerable<RunPeriods> Extensible =>
         Measured.Where(run => run is { IsDisturbed: true, AwaitsLaggingNode: false }).Select(run => run.Periods!);
 
-    /// <summary>The periods of each disturbed sample. None for a study of a rare cause, whose seeds are selected, so that their medians would mislead.</summary>
+    /// <summary>The periods of each disturbed sample. None for a study of a rare cause, whose seeds are selected, so
+    /// that their medians would mislead.</summary>
     public static SamplePeriods[] All(ScenarioResult result) => result.RareCause is not null ? [] :
     [
         .. result.Samples.Select(sample => Of(result, sample))

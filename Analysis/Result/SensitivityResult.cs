@@ -134,7 +134,8 @@ public sealed record VariantEffect(
     /// <summary>Whether one of the two sets overrides the variant, so that they are not compared under it.</summary>
     internal bool IsUntested { get; init; }
 
-    /// <summary>Whether the difference holds only for most runs, as too few pairs or censored ones leave no verdict on means.</summary>
+    /// <summary>Whether the difference holds only for most runs, as too few pairs or censored ones leave no verdict on
+    /// means.</summary>
     internal bool HoldsForMostRuns { get; init; }
 
     internal bool IsDecided =>

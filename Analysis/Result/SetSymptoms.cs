@@ -6,7 +6,8 @@ namespace FlowSim.Analysis.Result;
 /// <summary>A kind of symptom in the runs of one set under one condition.</summary>
 internal sealed record ScopedSymptom(FindingScope Scope, SharedSymptom Symptom);
 
-/// <summary>Compares the symptoms of a result's sets, such as halts, stalls and lost transactions, to say whether a set may be called best. A symptom counts against a set only if a rival avoids it.</summary>
+/// <summary>Compares the symptoms of a result's sets, such as halts, stalls and lost transactions, to say whether a set
+/// may be called best. A symptom counts against a set only if a rival avoids it.</summary>
 internal static class SetSymptoms
 {
     extension(ScenarioResult result)
@@ -21,7 +22,8 @@ internal static class SetSymptoms
         /// <summary>Whether no rival avoids a symptom.</summary>
         public bool AllSetsHave(ScopedSymptom symptom) => !result.SetsThatAvoid(symptom).Any();
 
-        /// <summary>The rivals that avoid a symptom under the same condition: they have it at most half as often, or less than half as badly.</summary>
+        /// <summary>The rivals that avoid a symptom under the same condition: they have it at most half as often, or
+        /// less than half as badly.</summary>
         public IEnumerable<string> SetsThatAvoid(ScopedSymptom symptom) =>
             from rival in result.Samples
             where rival.Scope with { Set = null } == symptom.Scope with { Set = null }
@@ -39,7 +41,8 @@ internal static class SetSymptoms
         /// <summary>Whether a set that ranks first may be called best, or better than another.</summary>
         public bool MayBeBest(string set) => !result.AvoidableSymptomsOf(set).Any() && !result.LosesMore(set);
 
-        /// <summary>Whether significantly more of a set's transactions are refused or lost than of a rival that one could choose instead. Losses relieve the later stages, and so flatter the set's latencies.</summary>
+        /// <summary>Whether significantly more of a set's transactions are refused or lost than of a rival that one
+        /// could choose instead. Losses relieve the later stages, and so flatter the set's latencies.</summary>
         public bool LosesMore(string set) => result.SamplesOf(set).Any(scope => result.LosesMoreIn(scope));
 
         /// <summary>Whether a set loses significantly more transactions than a rival under one condition.</summary>
@@ -51,7 +54,8 @@ internal static class SetSymptoms
             .Any(scope => ExcessLosses(result, scope).Any(excess => excess.IsOverTwice));
     }
 
-    /// <summary>Whether a set's symptoms are compared with another's. A set that is ruled out is no rival of one that is not, except for the current set of a search, which the network runs until a proposal replaces it.</summary>
+    /// <summary>Whether a set's symptoms are compared with another's. A set that is ruled out is no rival of one that
+    /// is not, except for the current set of a search, which the network runs until a proposal replaces it.</summary>
     private static bool IsRival(ScenarioResult result, string? rival, string? set)
     {
         return !IsRuledOut(rival) || IsRuledOut(set) || rival == result.Tune?.Today;
@@ -60,7 +64,8 @@ internal static class SetSymptoms
             result.Decision?.Ranking.FirstOrDefault(placedSet => placedSet.Set == name) is { IsRuledOut: true };
     }
 
-    /// <summary>Whether a rival halts or forks at least as often as a set has a lesser symptom, and so does not prove that avoidable. <see cref="SymptomKind"/> lists the most severe first.</summary>
+    /// <summary>Whether a rival halts or forks at least as often as a set has a lesser symptom, and so does not prove
+    /// that avoidable. <see cref="SymptomKind"/> lists the most severe first.</summary>
     private static bool Hides(SharedSymptom severe, SharedSymptom lesser) =>
         severe.Kind is SymptomKind.Fork or SymptomKind.Halt && severe.Kind < lesser.Kind
         && (long)severe.Each.Count * lesser.OfRuns >= (long)lesser.Each.Count * severe.OfRuns;
@@ -69,7 +74,8 @@ internal static class SetSymptoms
     private static IEnumerable<ExcessLoss> ExcessLosses(ScenarioResult result, ScopedRuns scope) =>
         ExcessLoss.Find(result.Samples, scope).Where(excess => IsAlternative(result, excess.Rival));
 
-    /// <summary>Whether a rival is eligible, and its runs neither halt nor end stuck. In a halt, transactions stay under way instead of being lost, so a rival would gain by halting.</summary>
+    /// <summary>Whether a rival is eligible, and its runs neither halt nor end stuck. In a halt, transactions stay
+    /// under way instead of being lost, so a rival would gain by halting.</summary>
     private static bool IsAlternative(ScenarioResult result, ScopedRuns rival) =>
         !rival.Symptoms.Any(symptom => symptom.Kind is SymptomKind.Halt or SymptomKind.Fork)
         && !rival.Runs.Any(EndsStuck)
@@ -83,7 +89,8 @@ internal static class SetSymptoms
             disruption is { Stage: StalledStage.Clients, During.Until: null }
                 && disruption.Held.TotalSeconds >= RunStall.Minute);
 
-    /// <summary>Whether a rival has stalls of nearly the symptom's length, over half as often. A stall of 59 s is no symptom, but it does not show that one of 61 s can be avoided.</summary>
+    /// <summary>Whether a rival has stalls of nearly the symptom's length, over half as often. A stall of 59 s is no
+    /// symptom, but it does not show that one of 61 s can be avoided.</summary>
     private static bool StallsAlike(ScopedRuns rival, SharedSymptom symptom)
     {
         const double AlmostAsLong = 0.8;
@@ -93,7 +100,8 @@ internal static class SetSymptoms
         return 2 * runs * symptom.OfRuns > (long)symptom.Each.Count * rival.Runs.Count;
     }
 
-    /// <summary>Whether a rival has the same symptom, and halves neither its frequency nor its size. The factor is a convention, so that a run or two more do not count against a set.</summary>
+    /// <summary>Whether a rival has the same symptom, and halves neither its frequency nor its size. The factor is a
+    /// convention, so that a run or two more do not count against a set.</summary>
     private static bool IsComparable(SharedSymptom theirs, SharedSymptom own)
     {
         if (theirs.Kind != own.Kind) return false;

@@ -10,7 +10,8 @@ namespace FlowSim.Analysis.Result;
 /// <param name="IsConfirmed">Whether the paired 95% intervals favour each set at some share on its side.</param>
 public sealed record ShareBreakEven(double Share, string Below, string Above, bool IsAmongFlowGo, bool IsConfirmed)
 {
-    /// <summary>The shares at which the leader is sought: 0, and then from one in a million to 1, in 18 steps per decade.</summary>
+    /// <summary>The shares at which the leader is sought: 0, and then from one in a million to 1, in 18 steps per
+    /// decade.</summary>
     private static readonly double[] Grid =
     [
         0,
@@ -35,7 +36,8 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
             .SelectMany(studyArm => studyArm.Factors, (_, level) => level.Text));
     }
 
-    /// <summary>The condition that break-even shares are for: the mean weighted by chance if there is one, otherwise the base case.</summary>
+    /// <summary>The condition that break-even shares are for: the mean weighted by chance if there is one, otherwise
+    /// the base case.</summary>
     internal static string ConditionOf(ScenarioResult result, IEnumerable<ArmHaltRisk> arms) =>
         arms.Any(arm => arm.Condition is ArmHaltRisk.ByChance) ? ArmHaltRisk.ByChance : result.Conditions[0];
 

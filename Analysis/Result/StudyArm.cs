@@ -45,7 +45,8 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
 
     internal bool IsDuration { get; init; }
 
-    /// <summary>Like <see cref="Value"/>, but also set for the inputs whose levels data files give only as text.</summary>
+    /// <summary>Like <see cref="Value"/>, but also set for the inputs whose levels data files give only as
+    /// text.</summary>
     internal double? Number { get; init; }
 
     /// <summary>The level's position on a numeric axis; null if it is a word.</summary>
@@ -59,7 +60,8 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
     /// <summary>Whether a higher value is easier on the network.</summary>
     internal bool IsHigherMilder { get; init; }
 
-    /// <summary>The level as it was simulated, if that says more than the written value: a share rounded to whole nodes, or a period as its length. Otherwise null.</summary>
+    /// <summary>The level as it was simulated, if that says more than the written value: a share rounded to whole
+    /// nodes, or a period as its length. Otherwise null.</summary>
     internal FactorLevel? Simulated { get; init; }
 
     /// <summary>The level as answers and axes give it. Set names and data files keep the written one.</summary>

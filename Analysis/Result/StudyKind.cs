@@ -1,6 +1,7 @@
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The kind of a result, as result.json names it. It is only a label: no evaluation or report depends on it.</summary>
+/// <summary>The kind of a result, as result.json names it. It is only a label: no evaluation or report depends on
+/// it.</summary>
 public enum StudyKind
 {
     /// <summary>One parameter set.</summary>
@@ -18,7 +19,8 @@ public enum StudyKind
     /// <summary>An <c>upgrade-study</c>.</summary>
     Divergence,
 
-    /// <summary>The result of the command <c>tune</c>. The next two also belong to the commands of their names.</summary>
+    /// <summary>The result of the command <c>tune</c>. The next two also belong to the commands of their
+    /// names.</summary>
     Tune,
 
     Sensitivity,

@@ -185,10 +185,12 @@ public sealed record CaseRate(CaseKind Kind, RateResult Diverged)
     /// <summary>Why this rate must be zero; null unless the runs' configuration rules out divergence.</summary>
     public StructuralZero? ByConstruction { get; init; }
 
-    /// <summary>Whether this is the rate of nodes still on the old version, and reports refer to that of upgraded nodes instead: none of them used the wrong rules, and some were upgraded later.</summary>
+    /// <summary>Whether this is the rate of nodes still on the old version, and reports refer to that of upgraded nodes
+    /// instead: none of them used the wrong rules, and some were upgraded later.</summary>
     public bool RepeatsUpgrades { get; init; }
 
-    /// <summary>The rate of restarts, restores, copies or joins, split by whether the node's image and state were old or new; empty if the states are not stored.</summary>
+    /// <summary>The rate of restarts, restores, copies or joins, split by whether the node's image and state were old
+    /// or new; empty if the states are not stored.</summary>
     public IReadOnlyList<GroupRate> Groups { get; init; } = [];
 
     internal static CaseRate Of(KindRate rate) => new(rate.Kind, DivergedOf(rate))

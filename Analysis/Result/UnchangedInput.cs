@@ -19,18 +19,21 @@ internal enum VariedKind : byte
     Search,
 }
 
-/// <summary>Something that a scenario varies without any effect: in every seed, its run is identical to that of its baseline.</summary>
+/// <summary>Something that a scenario varies without any effect: in every seed, its run is identical to that of its
+/// baseline.</summary>
 /// <param name="Reference">The set or level that has the same runs; null for a variant or a search.</param>
 internal sealed record UnchangedInput(VariedKind Kind, string Name, string? Reference, int Seeds)
 {
-    /// <summary>Whether no seed can make it differ. If false, the situation in which it matters just did not arise in these runs.</summary>
+    /// <summary>Whether no seed can make it differ. If false, the situation in which it matters just did not arise in
+    /// these runs.</summary>
     public bool CannotApply { get; init; }
 
     /// <summary>The keys in which a set differs from its reference, as far as they are known.</summary>
     public IReadOnlyList<string> Keys { get; init; } = [];
 }
 
-/// <summary>The sets, levels and variants of a result that changed no run, so that comparing them shows nothing.</summary>
+/// <summary>The sets, levels and variants of a result that changed no run, so that comparing them shows
+/// nothing.</summary>
 internal sealed record UnchangedRuns(IReadOnlyList<UnchangedInput> Inputs)
 {
     public static readonly UnchangedRuns None = new([]);

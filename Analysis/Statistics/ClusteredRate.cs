@@ -4,7 +4,11 @@ namespace FlowSim.Analysis.Statistics;
 
 /// <summary>A rate of events per case (trial), with a 95% confidence interval whose sampling unit is the run.</summary>
 /// <remarks>
-/// Each end of the interval adds one worst-case run to the sample: for the upper end all of its cases are events, and for the lower end none. The end is then a quantile of the beta distribution that matches the rate's mean and variance under Dirichlet weights on the runs. This equals the Clopper-Pearson interval over runs if each run has one case, or if runs are equally large and all-or-nothing. The added run keeps the coverage when nodes fail together in rare runs that a small sample misses; an interval from the sample variance alone does not.
+/// Each end of the interval adds one worst-case run to the sample: for the upper end all of its cases are events, and
+/// for the lower end none. The end is then a quantile of the beta distribution that matches the rate's mean and
+/// variance under Dirichlet weights on the runs. This equals the Clopper-Pearson interval over runs if each run has one
+/// case, or if runs are equally large and all-or-nothing. The added run keeps the coverage when nodes fail together in
+/// rare runs that a small sample misses; an interval from the sample variance alone does not.
 /// </remarks>
 internal static class ClusteredRate
 {
@@ -18,7 +22,8 @@ internal static class ClusteredRate
     /// <summary>The rate and its interval from per-run shares, for runs with equally many cases.</summary>
     public static Estimate? OfShares(IEnumerable<double> shares) => OfSample([.. shares.Select(share => (share, 1.0))]);
 
-    /// <summary>The rate and its interval from per-run shares that cannot exceed <paramref name="max"/>, which then is the worst case.</summary>
+    /// <summary>The rate and its interval from per-run shares that cannot exceed <paramref name="max"/>, which then is
+    /// the worst case.</summary>
     public static Estimate? OfShares(IReadOnlyList<double> shares, double max)
     {
         if (max == 1) return OfShares(shares);

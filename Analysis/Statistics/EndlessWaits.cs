@@ -8,6 +8,7 @@ internal readonly record struct EndlessWaits(long Total, long Refused, long Lost
 
     public EndlessWaits Plus(EndlessWaits more) => new(Total + more.Total, Refused + more.Refused, Lost + more.Lost);
 
-    /// <summary>Whether the quantile at a level, such as 0.99, falls on an endless wait. Those rank after all others.</summary>
+    /// <summary>Whether the quantile at a level, such as 0.99, falls on an endless wait. Those rank after all
+    /// others.</summary>
     public bool Include(double level) => Total - Refused - Lost < level * Total;
 }

@@ -1,10 +1,11 @@
 namespace FlowSim.Analysis.Statistics;
 
-/// <summary>Gives the verdict on paired differences: a significant difference beyond the equivalence margin, equivalence, or neither.</summary>
+/// <summary>Gives the verdict on paired differences: a significant difference beyond the equivalence margin,
+/// equivalence, or neither.</summary>
 /// <remarks>
-/// The tests for a difference and for equivalence both use <see cref="SequentialTest"/>, so seeds can be added until one decides. A difference beyond the margin
-/// is claimed when its p-value, adjusted by <see cref="Holm"/> over all claims of a comparison, is at most 5 %.
-/// Equivalence is tested per metric.
+/// The tests for a difference and for equivalence both use <see cref="SequentialTest"/>, so seeds can be added until
+/// one decides. A difference beyond the margin is claimed when its p-value, adjusted by <see cref="Holm"/> over all
+/// claims of a comparison, is at most 5 %. Equivalence is tested per metric.
 /// </remarks>
 internal static class EquivalenceTest
 {
@@ -51,7 +52,8 @@ internal static class EquivalenceTest
         return difference.Low > -margin && difference.High < margin ? VerdictKind.Equivalent : VerdictKind.Undecided;
     }
 
-    /// <summary>A verdict's name, such as <c>mostly better</c>. Data files and baselines store it, so it must not change.</summary>
+    /// <summary>A verdict's name, such as <c>mostly better</c>. Data files and baselines store it, so it must not
+    /// change.</summary>
     internal static string NameOf(VerdictKind verdict, bool isOfMost = false) => (isOfMost ? "mostly " : "")
         + (verdict is VerdictKind.NotMeasured ? "not measured" : verdict.ToString().ToLowerInvariant());
 }

@@ -1,6 +1,7 @@
 namespace FlowSim.Analysis.Statistics;
 
-/// <summary>Whether a parameter set is significantly better (ahead) or worse (behind) than another on the same seeds. Unlike a verdict, this does not need the difference to exceed the equivalence margin.</summary>
+/// <summary>Whether a parameter set is significantly better (ahead) or worse (behind) than another on the same seeds.
+/// Unlike a verdict, this does not need the difference to exceed the equivalence margin.</summary>
 internal enum PairedDirection
 {
     Ahead,

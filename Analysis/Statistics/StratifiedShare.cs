@@ -11,7 +11,8 @@ internal sealed record StratumCount(int Schedules, int Events, int Runs)
     public int Unknown { get; init; }
 }
 
-/// <summary>Estimates the probability of a rare outcome from a stratified sample of runs, with a 95% confidence interval. A stratum's weight, its share of all operator schedules, is itself an estimate.</summary>
+/// <summary>Estimates the probability of a rare outcome from a stratified sample of runs, with a 95% confidence
+/// interval. A stratum's weight, its share of all operator schedules, is itself an estimate.</summary>
 /// <remarks>Each end is a sum of products of Clopper-Pearson limits, whose error rates add up to 2.5% (Bonferroni). So
 /// coverage is at least 95% for any strata and any number of runs, also without a single event.</remarks>
 internal static class StratifiedShare

@@ -3,7 +3,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Describes the transactions that fail in the version beacon contract: governance's calls, and the system transaction that ends each block. No node reports those failures, so this runs the finalized blocks through its own copy of the contract.</summary>
+/// <summary>Describes the transactions that fail in the version beacon contract: governance's calls, and the system
+/// transaction that ends each block. No node reports those failures, so this runs the finalized blocks through its own
+/// copy of the contract.</summary>
 /// <param name="protocol">The run's protocol; null if contracts are not modelled.</param>
 internal sealed class ContractRefusals(ProtocolSpec? protocol)
 {
@@ -14,7 +16,8 @@ internal sealed class ContractRefusals(ProtocolSpec? protocol)
     /// <summary>The lines for the block that a notice finalizes; none for any other notice.</summary>
     public IReadOnlyList<string> In(Notice notice) => notice is Notice.Finalized { Block: var block } ? In(block) : [];
 
-    /// <summary>One line per reverted transaction in a newly finalized block, and one if the system transaction begins or ceases to fail there.</summary>
+    /// <summary>One line per reverted transaction in a newly finalized block, and one if the system transaction begins
+    /// or ceases to fail there.</summary>
     public IReadOnlyList<string> In(Block block)
     {
         if (block.Height <= final) return [];

@@ -1,6 +1,7 @@
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Words a node's steps in a drain, to follow its name in a timeline. In a drain, execution nodes wait at an upgrade's boundary height while the verification nodes upgrade.</summary>
+/// <summary>Words a node's steps in a drain, to follow its name in a timeline. In a drain, execution nodes wait at an
+/// upgrade's boundary height while the verification nodes upgrade.</summary>
 internal static class DrainText
 {
     public static string Describe(DrainStep step) => step switch

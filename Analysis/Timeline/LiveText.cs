@@ -1,6 +1,7 @@
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Describes live changes: settings that operators change on a running node, with flow-go's admin command <c>set-config</c>.</summary>
+/// <summary>Describes live changes: settings that operators change on a running node, with flow-go's admin command
+/// <c>set-config</c>.</summary>
 internal static class LiveText
 {
     private const string Limiter = "collection-builder-rate-limiter-";

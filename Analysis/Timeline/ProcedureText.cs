@@ -2,7 +2,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Describes the notices of an upgrade procedure that a user wrote in C#: its start and end, its notes, and the pauses that it plans.</summary>
+/// <summary>Describes the notices of an upgrade procedure that a user wrote in C#: its start and end, its notes, and
+/// the pauses that it plans.</summary>
 internal static class ProcedureText
 {
     /// <summary>Formats a procedure's notice as a clause.</summary>

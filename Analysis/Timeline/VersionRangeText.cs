@@ -3,7 +3,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Describes which software versions may execute a block, for an upgrade strategy that sets a maximum version as well as a minimum. It follows the version beacons that finalized blocks seal.</summary>
+/// <summary>Describes which software versions may execute a block, for an upgrade strategy that sets a maximum version
+/// as well as a minimum. It follows the version beacons that finalized blocks seal.</summary>
 internal sealed class VersionRangeText(RunSpec spec)
 {
     private readonly VersionBoundary? initial = spec.Upgrade?.Strategy.InitialRange;

@@ -6,7 +6,8 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The <c>brief</c> command: turns its options into a <see cref="RunbookRequest"/>, from which <see cref="BriefCommand"/> writes an upgrade runbook. <see cref="ByHeight"/> is the strategy <c>hcu</c>.</summary>
+/// <summary>The <c>brief</c> command: turns its options into a <see cref="RunbookRequest"/>, from which
+/// <see cref="BriefCommand"/> writes an upgrade runbook. <see cref="ByHeight"/> is the strategy <c>hcu</c>.</summary>
 internal static class BriefVerb
 {
     public static Command Create(TextWriter output, TextWriter error, int? columns, ProgressOutput? progress)

@@ -5,7 +5,8 @@ using System.Runtime.InteropServices;
 namespace FlowSim.Scenarios.Commands;
 
 /// <summary>Tells the garbage collector about Linux's limit on a process's data (<c>ulimit -d</c>).</summary>
-/// <remarks>The runtime respects only a container's limit. Under <c>ulimit -d</c> it does not collect sooner, and may fail in its own code, where it exits without an <see cref="OutOfMemoryException"/> or a message.</remarks>
+/// <remarks>The runtime respects only a container's limit. Under <c>ulimit -d</c> it does not collect sooner, and may
+/// fail in its own code, where it exits without an <see cref="OutOfMemoryException"/> or a message.</remarks>
 [SuppressMessage("Interoperability", "SYSLIB1054", Justification = "Generated imports need unsafe code.")]
 internal static class MemoryLimit
 {

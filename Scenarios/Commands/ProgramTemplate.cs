@@ -4,7 +4,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The templates of <c>flowsim new</c> that consist of two files: a single-file C# program that hosts FlowSim with a user's rule or procedure, and a scenario that uses it.</summary>
+/// <summary>The templates of <c>flowsim new</c> that consist of two files: a single-file C# program that hosts FlowSim
+/// with a user's rule or procedure, and a scenario that uses it.</summary>
 internal static class ProgramTemplate
 {
     public static readonly string[] Kinds = ["rule", "own-procedure"];

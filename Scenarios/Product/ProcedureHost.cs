@@ -8,7 +8,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>Creates a user's upgrade procedure with its settings, and abandons the run if the procedure's code does not return.</summary>
+/// <summary>Creates a user's upgrade procedure with its settings, and abandons the run if the procedure's code does not
+/// return.</summary>
 internal sealed partial class ProcedureHost : IProcedureHost
 {
     /// <summary>How long in wall time the code may run at one simulated instant.</summary>
@@ -73,7 +74,9 @@ internal sealed partial class ProcedureHost : IProcedureHost
         ? $"{frame.Groups["file"].Value}, line {frame.Groups["line"].Value}"
         : null;
 
-    /// <remarks>The run has its own thread, which is left spinning if the code loops: aborting a thread can hang the runtime. The watchdog counts its own checks, so the time for which the process is suspended does not count.</remarks>
+    /// <remarks>The run has its own thread, which is left spinning if the code loops: aborting a thread can hang the
+    /// runtime. The watchdog counts its own checks, so the time for which the process is suspended does not
+    /// count.</remarks>
     private static T Watch<T>(Func<T> run, ProcedureCalls calls, CancellationToken cancel)
     {
         Task<T> task = Task.Factory.StartNew(

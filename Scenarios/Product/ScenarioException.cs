@@ -32,7 +32,8 @@ public sealed class ScenarioException(string message) : Exception(OneLine(messag
     /// <summary>The message without the position.</summary>
     internal string Problem { get => field ?? Message; private init; }
 
-    /// <summary>The problem, worded for a reader who does not see the file, as in <c>watch</c>; null if the usual wording refers to no line.</summary>
+    /// <summary>The problem, worded for a reader who does not see the file, as in <c>watch</c>; null if the usual
+    /// wording refers to no line.</summary>
     internal string? WithoutLines { get; init; }
 
     /// <summary>For a misspelt key, the key that was probably intended, if the value is valid for it.</summary>

@@ -9,7 +9,8 @@ using FlowSim.Scenarios.Regression;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>The reference page of the CSV columns and JSON fields in a results folder. It has a section per file, whose table comes from that file's column definitions or <see cref="DescriptionAttribute"/>s.</summary>
+/// <summary>The reference page of the CSV columns and JSON fields in a results folder. It has a section per file, whose
+/// table comes from that file's column definitions or <see cref="DescriptionAttribute"/>s.</summary>
 internal static class FilesPage
 {
     public static string Text()

@@ -5,7 +5,8 @@ namespace FlowSim.Scenarios.Reference;
 /// <summary>States once, as a footnote, a remark that the tables of a page would repeat.</summary>
 internal static partial class Footnotes
 {
-    /// <summary>A remark gets a footnote only if it has this many words, and its repetitions together have that many.</summary>
+    /// <summary>A remark gets a footnote only if it has this many words, and its repetitions together have that
+    /// many.</summary>
     private const int MinWords = 5, MinRepeatedWords = 10;
 
     /// <summary>Replaces the repeated remarks of a Markdown page with marks, and appends their footnotes.</summary>
@@ -25,7 +26,8 @@ internal static partial class Footnotes
     private static bool IsWorthANote(int words, int uses) =>
         words >= MinWords && words * (uses - 1) >= MinRepeatedWords;
 
-    /// <summary>Matches a remark in a table cell: a sentence other than the first, or a parenthesis before the cell's end or a semicolon.</summary>
+    /// <summary>Matches a remark in a table cell: a sentence other than the first, or a parenthesis before the cell's
+    /// end or a semicolon.</summary>
     [GeneratedRegex(@"(?<=\.) (?<text>[A-Z][^|\n]*?\.)(?= [A-Z][^\n]*\|\n| \|)| \((?<text>[^()|\n]+)\)(?= \||; )",
         RegexOptions.ExplicitCapture)]
     private static partial Regex Remark();

@@ -6,7 +6,8 @@ internal sealed class KeyTypes(IReadOnlyList<string> values)
 {
     public const string Heading = "Types";
 
-    /// <summary>Each type's name, and how its description begins. The type is the shortest description that begins so.</summary>
+    /// <summary>Each type's name, and how its description begins. The type is the shortest description that begins
+    /// so.</summary>
     private static readonly (string Name, string Start)[] Starts =
     [
         ("name", "a name such as"),
@@ -29,7 +30,8 @@ internal sealed class KeyTypes(IReadOnlyList<string> values)
 
     public IEnumerable<string[]> Rows => types.Select(string[] (type) => [type.Name, type.Description]);
 
-    /// <summary>For a value's description, a link to its type if that has a name; otherwise a shorter description.</summary>
+    /// <summary>For a value's description, a link to its type if that has a name; otherwise a shorter
+    /// description.</summary>
     public string Shortened(string value)
     {
         if (Array.Find(types, type => type.Description == value).Name is { } name)

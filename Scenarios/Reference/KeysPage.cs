@@ -5,8 +5,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>The reference page of scenario keys: a table per section (a YAML mapping with known keys), in format order.</summary>
-/// <remarks>A first pass gives each section a heading, and a second writes the tables. A key that several sections have is defined in the first, and linked from the others.</remarks>
+/// <summary>The reference page of scenario keys: a table per section (a YAML mapping with known keys), in format
+/// order.</summary>
+/// <remarks>A first pass gives each section a heading, and a second writes the tables. A key that several sections have
+/// is defined in the first, and linked from the others.</remarks>
 internal sealed partial class KeysPage
 {
     private const string DefaultMark = "Default ";

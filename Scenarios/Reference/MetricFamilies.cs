@@ -6,7 +6,9 @@ using FlowSim.Analysis.Report;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>Gives each family of metrics a single row of the reference page. A family is the percentiles of one quantity, the rates per kind of case, the counts per kind of message, or one metric for each class of process start. Its members are equal once <see cref="PatternOf"/> has removed what differs.</summary>
+/// <summary>Gives each family of metrics a single row of the reference page. A family is the percentiles of one
+/// quantity, the rates per kind of case, the counts per kind of message, or one metric for each class of process start.
+/// Its members are equal once <see cref="PatternOf"/> has removed what differs.</summary>
 internal static partial class MetricFamilies
 {
     private const string Messages = "messages-";
@@ -35,7 +37,8 @@ internal static partial class MetricFamilies
     public static IEnumerable<string[]> Rows(IEnumerable<MetricDefinition> metrics) =>
         metrics.GroupBy(FamilyOf).Select(family => RowOf([.. family]));
 
-    /// <summary>The key that a family shares: the row of its pattern. Percentiles may differ in margins and in all but the first clause.</summary>
+    /// <summary>The key that a family shares: the row of its pattern. Percentiles may differ in margins and in all but
+    /// the first clause.</summary>
     private static string FamilyOf(MetricDefinition metric)
     {
         MetricDefinition pattern = PatternOf(metric);
@@ -123,7 +126,8 @@ internal static partial class MetricFamilies
 
     private static string PercentileOf(MetricDefinition metric) => PercentileName().Match(metric.Name).Value[1..];
 
-    /// <summary>A metric's margin and its reason; empty for the default margin, which the page's introduction gives.</summary>
+    /// <summary>A metric's margin and its reason; empty for the default margin, which the page's introduction
+    /// gives.</summary>
     private static string MarginOf(MetricDefinition metric) => metric.Criterion.Margin == new Margin(0.01, false)
         && (metric.Criterion.Why is MarginReasons.OneInHundred || metric.Criterion.Why == Criterion.NoneIsBest.Why)
             ? ""

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Report;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>Builds a Markdown page from blocks. They are rendered at the end, so that a deferred block can depend on later ones.</summary>
+/// <summary>Builds a Markdown page from blocks. They are rendered at the end, so that a deferred block can depend on
+/// later ones.</summary>
 internal sealed class Page
 {
     private readonly List<Func<string>> blocks =

@@ -41,7 +41,8 @@ internal sealed class SharedRows(Page page, string heading, int minUses)
 
     private static string[] CellsOf((string Name, string Meaning) row) => [$"`{row.Name}`", row.Meaning];
 
-    /// <summary>Whether a shared row has this row's name and meaning. It may add a special case after a semicolon.</summary>
+    /// <summary>Whether a shared row has this row's name and meaning. It may add a special case after a
+    /// semicolon.</summary>
     private bool IsShared((string Name, string Meaning) own) => Shared.Any(row => row == own
         || (row.Name == own.Name
             && row.Meaning.StartsWith($"{own.Meaning.TrimEnd('.')};", StringComparison.Ordinal)));

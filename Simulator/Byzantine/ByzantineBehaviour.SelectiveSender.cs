@@ -33,7 +33,8 @@ internal abstract partial record ByzantineBehaviour
         }
 
         /// <summary>
-        /// Lists the receivers' identities: the sender, then the favoured nodes that pass the filter. Twins, which share an identity, count once.
+        /// Lists the receivers' identities: the sender, then the favoured nodes that pass the filter. Twins, which
+        /// share an identity, count once.
         /// </summary>
         private List<NodeId> Hearing(int node, ByzantineFactory factory, Func<int, bool> isMeant)
         {

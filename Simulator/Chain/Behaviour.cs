@@ -112,7 +112,8 @@ internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion)
         return last.Differs(chance, content) ? before.Altered(last.Difference, last.Key) : before;
     }
 
-    /// <summary>This behaviour as it applies to one chunk: certain to differ on a system chunk if it changes those, and otherwise unchanged.</summary>
+    /// <summary>This behaviour as it applies to one chunk: certain to differ on a system chunk if it changes those, and
+    /// otherwise unchanged.</summary>
     internal Behaviour OnChunk(bool isSystem)
     {
         if (!isSystem || !ChangesSystemChunk) return this;

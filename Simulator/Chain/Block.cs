@@ -3,7 +3,8 @@ using System.Numerics;
 namespace FlowSim.Chain;
 
 /// <summary>A block: its position in the chain and its parent's QC.</summary>
-/// <remarks>In this file, the literal that begins a hash is an arbitrary tag, which keeps kinds of content apart.</remarks>
+/// <remarks>In this file, the literal that begins a hash is an arbitrary tag, which keeps kinds of content
+/// apart.</remarks>
 /// <param name="Id">A hash of the content.</param>
 /// <param name="View">The view it was proposed in.</param>
 /// <param name="Height">Distance from the root.</param>

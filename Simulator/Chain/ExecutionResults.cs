@@ -1,7 +1,8 @@
 namespace FlowSim.Chain;
 
 /// <summary>One unit of a block's execution: a collection, or the system transactions at the end.</summary>
-/// <remarks>In this file, the literal that begins a hash is an arbitrary tag, which keeps kinds of content apart.</remarks>
+/// <remarks>In this file, the literal that begins a hash is an arbitrary tag, which keeps kinds of content
+/// apart.</remarks>
 /// <param name="Index">Position in the block.</param>
 /// <param name="Content">
 /// A hash of what is executed, equal at all nodes. It determines which execution rules give a different outcome.

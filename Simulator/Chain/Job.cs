@@ -64,6 +64,7 @@ public sealed record ClientCall(ulong Id, bool IsScript, long Bytes, long Gas, C
     /// <summary>How long a client waits for an offline access node: a mainnet transaction's validity period.</summary>
     internal static readonly SimDuration GivenUpAfter = SimDuration.FromSeconds(600);
 
-    /// <summary>Whether the client times out before its access node answers. The service account, which makes the contract calls, never does.</summary>
+    /// <summary>Whether the client times out before its access node answers. The service account, which makes the
+    /// contract calls, never does.</summary>
     internal bool IsGivenUp(SimTime since, SimTime answer) => Contract is null && since + GivenUpAfter <= answer;
 }

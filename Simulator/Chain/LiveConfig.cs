@@ -1,6 +1,7 @@
 namespace FlowSim.Chain;
 
-/// <summary>The settings of one process that operators have changed with flow-go's admin command set-config (module/updatable_configs). They are held in memory, so a restart loses them.</summary>
+/// <summary>The settings of one process that operators have changed with flow-go's admin command set-config
+/// (module/updatable_configs). They are held in memory, so a restart loses them.</summary>
 internal sealed class LiveConfig
 {
     private readonly List<LiveValue> values = [];

@@ -1,6 +1,7 @@
 namespace FlowSim.Chain;
 
-/// <content>Messages of the DKG, of nodes that call contracts, and of joining nodes. Message.cs explains the members that they override; the number that begins each key is an arbitrary tag of the type.</content>
+/// <content>Messages of the DKG, of nodes that call contracts, and of joining nodes. Message.cs explains the members
+/// that they override; the number that begins each key is an arbitrary tag of the type.</content>
 public abstract partial record Message
 {
     public abstract partial record Pipeline

@@ -2,7 +2,8 @@ using System.Diagnostics;
 
 namespace FlowSim.Chain;
 
-/// <content>The messages of the transaction pipeline, up to collections. Message.cs explains the members that they override; the number that begins each key is an arbitrary tag of the type.</content>
+/// <content>The messages of the transaction pipeline, up to collections. Message.cs explains the members that they
+/// override; the number that begins each key is an arbitrary tag of the type.</content>
 public abstract partial record Message
 {
     /// <summary>A message of a cluster's own consensus.</summary>

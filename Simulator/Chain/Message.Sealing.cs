@@ -1,6 +1,7 @@
 namespace FlowSim.Chain;
 
-/// <content>Messages about execution results, verification, sealing and state queries. Message.cs explains the members that they override; the number that begins each key is an arbitrary tag of the type.</content>
+/// <content>Messages about execution results, verification, sealing and state queries. Message.cs explains the members
+/// that they override; the number that begins each key is an arbitrary tag of the type.</content>
 public abstract partial record Message
 {
     public abstract partial record Pipeline

@@ -3,7 +3,8 @@ using System.Runtime.CompilerServices;
 namespace FlowSim.Chain;
 
 /// <summary>A message between nodes. Immutable, and shared by all recipients.</summary>
-/// <remarks>This file has the messages of consensus and block synchronization. Message.Pipeline.cs, Message.Sealing.cs and Message.Epoch.cs have the others. The number that begins each key is an arbitrary tag of the type.</remarks>
+/// <remarks>This file has the messages of consensus and block synchronization. Message.Pipeline.cs, Message.Sealing.cs
+/// and Message.Epoch.cs have the others. The number that begins each key is an arbitrary tag of the type.</remarks>
 public abstract partial record Message
 {
     private ulong key;
@@ -54,7 +55,8 @@ public abstract partial record Message
     /// <summary>How many signatures the receiver verifies, including two per certificate.</summary>
     public virtual int Signatures => 0;
 
-    /// <summary>Compares only the types, and so ignores the cached values. Each derived record adds its content.</summary>
+    /// <summary>Compares only the types, and so ignores the cached values. Each derived record adds its
+    /// content.</summary>
     public virtual bool Equals(Message? other) => other is not null && EqualityContract == other.EqualityContract;
 
     public override int GetHashCode() => unchecked((int)Key);

@@ -3,7 +3,8 @@ using System.Runtime.CompilerServices;
 namespace FlowSim.Chain;
 
 /// <summary>A set of nodes as one bit each, in words of 64 nodes. A mutable struct; the default is empty.</summary>
-/// <remarks>A node's word is <c>Index >> 6</c>. Shifts of a word use <c>Index</c> directly, as C# takes it modulo 64.</remarks>
+/// <remarks>A node's word is <c>Index >> 6</c>. Shifts of a word use <c>Index</c> directly, as C# takes it modulo
+/// 64.</remarks>
 internal struct NodeBits
 {
     /// <summary>

@@ -37,7 +37,8 @@ internal enum ConfigOutcome : byte
     Undone,
 }
 
-/// <content>The trace event of a live change. The number passed to the digest is an arbitrary tag of the type.</content>
+/// <content>The trace event of a live change. The number passed to the digest is an arbitrary tag of the
+/// type.</content>
 public abstract partial record Notice
 {
     /// <summary>An operator's set-config reaches a node, or a restart undoes it.</summary>

@@ -1,6 +1,7 @@
 namespace FlowSim.Chain;
 
-/// <content>Trace events about protocol state, epochs and joining. Each <c>Into</c> adds an arbitrary tag of its type and three values to the run's digest.</content>
+/// <content>Trace events about protocol state, epochs and joining. Each <c>Into</c> adds an arbitrary tag of its type
+/// and three values to the run's digest.</content>
 public abstract partial record Notice
 {
     /// <summary>The node finalized a block that changed the protocol state.</summary>

@@ -86,7 +86,8 @@ public enum SkipReason : byte
     Left,
 }
 
-/// <content>Trace events for skipped and late operator actions. Each <c>Into</c> adds an arbitrary tag of its type and three values to a digest.</content>
+/// <content>Trace events for skipped and late operator actions. Each <c>Into</c> adds an arbitrary tag of its type and
+/// three values to a digest.</content>
 public abstract partial record Notice
 {
     /// <summary>An operator action is not carried out. Not part of the digest.</summary>

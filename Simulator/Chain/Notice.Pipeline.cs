@@ -1,6 +1,7 @@
 namespace FlowSim.Chain;
 
-/// <content>Trace events of the transaction pipeline. Each <c>Into</c> adds an arbitrary tag of its type and three values to the run's digest.</content>
+/// <content>Trace events of the transaction pipeline. Each <c>Into</c> adds an arbitrary tag of its type and three
+/// values to the run's digest.</content>
 public abstract partial record Notice
 {
     /// <summary>A collection node's trace event about its cluster's chain.</summary>
@@ -50,9 +51,11 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(80, BlockId.Value, Height.Value, 0);
     }
 
-    /// <summary>A process meets an injected bug's conditions on a chunk or script. The notice of its result comes next.</summary>
+    /// <summary>A process meets an injected bug's conditions on a chunk or script. The notice of its result comes
+    /// next.</summary>
     /// <param name="Bug">The bug's index in the image.</param>
-    /// <param name="Blocks">If the process is cold (newly started), the block's number since its start; otherwise 0.</param>
+    /// <param name="Blocks">If the process is cold (newly started), the block's number since its start; otherwise
+    /// 0.</param>
     public sealed record BugTriggered(Height Height, int Bug, ulong Blocks) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(191, Height.Value, (ulong)Bug, Blocks);

@@ -13,7 +13,8 @@ public enum ProcedureStage : byte
     Ended,
 }
 
-/// <content>Trace events of a user's upgrade procedure, all reported at the first node. Each <c>Into</c> adds an arbitrary tag of its type and three values to the run's digest.</content>
+/// <content>Trace events of a user's upgrade procedure, all reported at the first node. Each <c>Into</c> adds an
+/// arbitrary tag of its type and three values to the run's digest.</content>
 public abstract partial record Notice
 {
     /// <summary>A rollout's procedure reaches a stage.</summary>

@@ -1,6 +1,7 @@
 namespace FlowSim.Chain;
 
-/// <content>Trace events of operators who follow the runbook. Each <c>Into</c> adds an arbitrary tag of its type and three values to the run's digest.</content>
+/// <content>Trace events of operators who follow the runbook. Each <c>Into</c> adds an arbitrary tag of its type and
+/// three values to the run's digest.</content>
 public abstract partial record Notice
 {
     /// <summary>Operators have diagnosed the cause of an incident, and begin the runbook steps for it.</summary>

@@ -50,7 +50,8 @@ public enum Remedy : byte
     MoreChunkWorkers,
 }
 
-/// <content>The event loop's trace events about images and processes; only in runs with upgrades. Each <c>Into</c> adds an arbitrary tag of its type and three values to the run's digest.</content>
+/// <content>The event loop's trace events about images and processes; only in runs with upgrades. Each <c>Into</c> adds
+/// an arbitrary tag of its type and three values to the run's digest.</content>
 public abstract partial record Notice
 {
     /// <summary>The image and finalized height with which a process has just started.</summary>

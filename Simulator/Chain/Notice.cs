@@ -1,7 +1,8 @@
 namespace FlowSim.Chain;
 
 /// <summary>A trace event that a node reports. Notices feed metrics and checks, not the protocol.</summary>
-/// <remarks>This file has the notices of consensus, processes and the network. The files Notice.*.cs have those of the pipeline, epochs, upgrades and operators.</remarks>
+/// <remarks>This file has the notices of consensus, processes and the network. The files Notice.*.cs have those of the
+/// pipeline, epochs, upgrades and operators.</remarks>
 public abstract partial record Notice
 {
     private Notice()

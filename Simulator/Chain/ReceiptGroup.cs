@@ -1,6 +1,7 @@
 namespace FlowSim.Chain;
 
-/// <summary>Consecutive receipts for one result in a block's payload. Every node reads every block, and saves time by handling their executors as one set.</summary>
+/// <summary>Consecutive receipts for one result in a block's payload. Every node reads every block, and saves time by
+/// handling their executors as one set.</summary>
 /// <param name="Positions">Where the receipts are in the payload's list.</param>
 internal readonly record struct ReceiptGroup(ExecutionResult Result, NodeBits Executors, Range Positions)
 {

@@ -1,6 +1,7 @@
 namespace FlowSim.Chain;
 
-/// <summary>Why a starting execution node must load its state from disk, even if an external ledger process has kept it in memory.</summary>
+/// <summary>Why a starting execution node must load its state from disk, even if an external ledger process has kept it
+/// in memory.</summary>
 internal enum StateReload : byte
 {
     None,

@@ -259,7 +259,8 @@ internal sealed class KeyGeneration
         return new KeyGeneration(setup.Counter, members, ThresholdOf(members.Length, agreement), [], []);
     }
 
-    /// <summary>The DKG threshold for n members: ⌊(n-1)/2⌋ (1 for two members), or the given share of n if larger.</summary>
+    /// <summary>The DKG threshold for n members: ⌊(n-1)/2⌋ (1 for two members), or the given share of n if
+    /// larger.</summary>
     /// <param name="agreement">The share of the members that must be exceeded, in millionths.</param>
     public static int ThresholdOf(int members, long agreement = 0)
     {

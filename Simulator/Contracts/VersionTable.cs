@@ -73,11 +73,13 @@ internal sealed record VersionTable
             ? this with { FreezePeriod = blocks }
             : this;
 
-    /// <summary>Runs in every block's system transaction. It emits a version beacon, the service event that announces the current and upcoming boundaries, if they changed or one was passed.</summary>
+    /// <summary>Runs in every block's system transaction. It emits a version beacon, the service event that announces
+    /// the current and upcoming boundaries, if they changed or one was passed.</summary>
     /// <remarks>The contract does not check that versions rise, but the FVM validates each service event that is
     /// emitted (model/convert/service_event.go). Its error fails every transaction that the service account does not
     /// pay for (fvm/environment/event_emitter.go), and the system transaction has no payer.</remarks>
-    /// <returns>The new table, with its beacon if it emits one. The whole result is null if an invalid beacon fails the transaction.</returns>
+    /// <returns>The new table, with its beacon if it emits one. The whole result is null if an invalid beacon fails the
+    /// transaction.</returns>
     public (VersionTable Next, ServiceEvent.VersionBeacon? Beacon)? Heartbeat(Height at)
     {
         int upcoming = Upcoming;

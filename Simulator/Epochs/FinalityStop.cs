@@ -6,7 +6,8 @@ namespace FlowSim.Epochs;
 
 /// <summary>Stops a collection, consensus or access node when it finalizes the first height for which its software is
 /// too old.</summary>
-/// <remarks>flow-go has no such mechanism. It reuses the execution nodes' <see cref="StopControl"/>, to which it reports every block as executed. An old image exits again immediately after a restart.</remarks>
+/// <remarks>flow-go has no such mechanism. It reuses the execution nodes' <see cref="StopControl"/>, to which it
+/// reports every block as executed. An old image exits again immediately after a restart.</remarks>
 internal sealed class FinalityStop(StopControl first, EngineStart start) : IEpochPart, IExecutionKnowledge
 {
     private readonly SealedBeacons beacons = start.Beacons!;

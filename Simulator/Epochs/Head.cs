@@ -2,7 +2,8 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Epochs;
 
-/// <summary>A node's last finalized block, with what it needs to query the system contracts for the DKG and for its vote on a cluster's root block.</summary>
+/// <summary>A node's last finalized block, with what it needs to query the system contracts for the DKG and for its
+/// vote on a cluster's root block.</summary>
 /// <param name="State">Its protocol state.</param>
 /// <param name="Seal">The newest seal as of it.</param>
 /// <param name="Chain">The node's finalized chain.</param>

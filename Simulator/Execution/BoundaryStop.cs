@@ -4,7 +4,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Execution;
 
-/// <summary>Stops an execution node at a version boundary or a manual stop height, by applying the decisions of its <see cref="StopControl"/>. Without one, the node never stops.</summary>
+/// <summary>Stops an execution node at a version boundary or a manual stop height, by applying the decisions of its
+/// <see cref="StopControl"/>. Without one, the node never stops.</summary>
 /// <remarks>
 /// The process exits once the blocks in progress are executed. flow-go waits at most ten minutes for that, longer than
 /// any block takes. flow-go checks the latest finalized block only after loading its state; here the node checks at

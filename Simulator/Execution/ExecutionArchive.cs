@@ -14,7 +14,8 @@ internal sealed class ExecutionArchive(
     private IdMap<PlannedBlock> byResult = new();
     private ulong sealedHeight = disk.LastSeal.Height.Value;
 
-    /// <summary>Whether the store may still hold collections of pruned blocks. Only copying the disk drops them.</summary>
+    /// <summary>Whether the store may still hold collections of pruned blocks. Only copying the disk drops
+    /// them.</summary>
     private bool hasOrphans;
 
     public ExecutionPlan Plan => plan;

@@ -1,7 +1,10 @@
 namespace FlowSim.Execution;
 
 /// <summary>The execution queue: which certified blocks to load, and which can be executed next.</summary>
-/// <remarks>A block is added, then loaded (its collections are requested), then ready once it has them and its parent's result, and finally executed. As in flow-go (engine/execution/ingestion/throttle.go and block_queue), a node that starts far behind skips unfinalized blocks until it has caught up; this throttle applies only once per process.</remarks>
+/// <remarks>A block is added, then loaded (its collections are requested), then ready once it has them and its parent's
+/// result, and finally executed. As in flow-go (engine/execution/ingestion/throttle.go and block_queue), a node that
+/// starts far behind skips unfinalized blocks until it has caught up; this throttle applies only once per
+/// process.</remarks>
 internal sealed class ExecutionPlan
 {
     private readonly ulong threshold;
@@ -41,7 +44,8 @@ internal sealed class ExecutionPlan
     /// <summary>The last height whose result matches its seal, but at least the lowest that is kept.</summary>
     public Height LastMatching { get; private set; }
 
-    /// <summary>Whether a result differs from its seal. A result's ID covers its ancestors, so comparing the highest is enough.</summary>
+    /// <summary>Whether a result differs from its seal. A result's ID covers its ancestors, so comparing the highest is
+    /// enough.</summary>
     public bool ContradictsSeal => lastCompared is { Result: { } result, Sealed: { } right } && result.Id != right.Id;
 
     /// <summary>The lowest finalized block that is not executed; null if there is none.</summary>

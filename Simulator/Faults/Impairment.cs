@@ -26,7 +26,8 @@ internal sealed record Impairment
     /// <summary>The node's clock minus true time.</summary>
     public SimDuration ClockOffset { get; init; }
 
-    /// <summary>Words for the most severe effect: a label for charts, and a phrase that follows "3 nodes", such as "are paused".</summary>
+    /// <summary>Words for the most severe effect: a label for charts, and a phrase that follows "3 nodes", such as "are
+    /// paused".</summary>
     internal (string Label, string Description) Wording => this switch
     {
         { IsDown: true, Loses: DiskLoss.BeaconKeys } => ("crash", "are offline, with beacon keys lost"),

@@ -1,6 +1,7 @@
 namespace FlowSim.HotStuff;
 
-/// <summary>Makes a leader wait with building its block until shortly before its publication time (<see cref="ConsensusRules.BuildLead"/>).</summary>
+/// <summary>Makes a leader wait with building its block until shortly before its publication time
+/// (<see cref="ConsensusRules.BuildLead"/>).</summary>
 /// <remarks>It waits once per view and parent. Nothing is signed before the wait ends, so nothing is persisted.
 /// </remarks>
 internal sealed class LateBuilding

@@ -29,7 +29,8 @@ internal sealed class LeaderReputation(ulong penalty, bool outlastsVotes) : ILea
         failures.Count > 0 && input.View <= failures.LastView + penalty;
 
     /// <summary>
-    /// Whether a node that has voted since its failure can still be skipped: with the penalized nodes that failed later or have not voted since, it must hold less than a third of the weight.
+    /// Whether a node that has voted since its failure can still be skipped: with the penalized nodes that failed later
+    /// or have not voted since, it must hold less than a third of the weight.
     /// </summary>
     /// <remarks>Without this cap, a period of asynchrony could leave only faulty nodes eligible. Their failures would
     /// never be finalized, so the chain would stall until the penalties expire.</remarks>

@@ -11,6 +11,7 @@ internal sealed record Parameters(PacemakerConfig Pacemaker, CruiseControlConfig
     /// <summary>Rules that flow-go does not have; null for none.</summary>
     public ConsensusRules? Rules { get; init; }
 
-    /// <summary>A parameter set's block synchronization settings, which the planner copies to the run's spec; null for flow-go's defaults.</summary>
+    /// <summary>A parameter set's block synchronization settings, which the planner copies to the run's spec; null for
+    /// flow-go's defaults.</summary>
     internal Sync.SyncConfig? Sync { get; init; }
 }

@@ -10,7 +10,8 @@ internal sealed class UserTimeouts(UserRule rule, string node, SimTime enteredAt
 {
     private readonly GuardedRule<ITimeoutRule> guarded = new("timeout", rule, node);
 
-    /// <summary>Negative if the rule last asked for less than the minimum timeout, positive if for more than the maximum, and otherwise 0.</summary>
+    /// <summary>Negative if the rule last asked for less than the minimum timeout, positive if for more than the
+    /// maximum, and otherwise 0.</summary>
     public int LastClamp { get; private set; }
 
     /// <summary>The timeout of a view that the node enters now.</summary>

@@ -103,7 +103,8 @@ internal sealed class Quantiles : IEquatable<Quantiles>
         return Between(tail[bin], tail[bin + 1], FractionOf(draw));
     }
 
-    /// <summary>A draw's position within its bin, in units of 2^-32: the bits after those that select the bin.</summary>
+    /// <summary>A draw's position within its bin, in units of 2^-32: the bits after those that select the
+    /// bin.</summary>
     private static ulong FractionOf(ulong draw) => (draw >> (64 - BinBits - FractionBits)) & uint.MaxValue;
 
     /// <summary>low + (high - low) · fraction / 2^32, multiplied in two halves to avoid overflow.</summary>

@@ -53,7 +53,8 @@ public readonly record struct SimDuration(long Nanoseconds) : IComparable<SimDur
     /// <summary>Length in seconds, for reports only.</summary>
     public double TotalSeconds => Nanoseconds / 1e9;
 
-    /// <summary>This duration times a fraction, truncated. Operands below 2^31 cannot overflow, and take a fast path.</summary>
+    /// <summary>This duration times a fraction, truncated. Operands below 2^31 cannot overflow, and take a fast
+    /// path.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public SimDuration Times(long factor, long divisor = 1) =>
         (Nanoseconds | factor) >> 31 == 0 ? new(unchecked(Nanoseconds * factor) / divisor) : WideTimes(factor, divisor);

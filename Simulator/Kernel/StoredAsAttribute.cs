@@ -2,7 +2,8 @@ using System.Reflection;
 
 namespace FlowSim.Kernel;
 
-/// <summary>Fixes the name under which a type or field is hashed into run IDs or read by the HTML report's scripts, so that renaming it in C# changes neither.</summary>
+/// <summary>Fixes the name under which a type or field is hashed into run IDs or read by the HTML report's scripts, so
+/// that renaming it in C# changes neither.</summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Struct | AttributeTargets.Field, Inherited = false)]
 internal sealed class StoredAsAttribute(string name) : Attribute
 {

@@ -10,7 +10,8 @@ internal sealed class ActiveLinkFaults
     private readonly KeyedRandom.Purpose[] draws;
     private readonly ulong[] keys;
 
-    /// <summary>The slow-link faults, which lengthen the round trips that retransmissions take; empty in a run without losses.</summary>
+    /// <summary>The slow-link faults, which lengthen the round trips that retransmissions take; empty in a run without
+    /// losses.</summary>
     private readonly LinkFault.Slow[] slowLinks;
 
     public ActiveLinkFaults(IReadOnlyList<LinkFault> faults, ulong[] keys, KeyedRandom random)

@@ -105,7 +105,8 @@ internal sealed class Gossip
                 report(from, new Notice.MeshSplit(Channels.NameOf(channel)));
         }
 
-        // Recovery: members that the push missed get the message later, mostly after an IHAVE announcement. Those routes are computed only once a target needs them.
+        // Recovery: members that the push missed get the message later, mostly after an IHAVE announcement. Those
+        // routes are computed only once a target needs them.
         if (!last.IsRecovered && last.Published.Routes.MissesSome && Misses(last.Published, targets))
         {
             Route[] storage = ReusesArrays(channel) ? topic.Recovered : new Route[mesh.Members.Length];
@@ -137,7 +138,8 @@ internal sealed class Gossip
         return false;
     }
 
-    /// <summary>The routes along the mesh's edges. They are cached, unless faults affect each message at random.</summary>
+    /// <summary>The routes along the mesh's edges. They are cached, unless faults affect each message at
+    /// random.</summary>
     private Routes PushRoutes(Topic topic, Channel channel, in RouteQuery query) =>
         peers.HasRandomFaults ? finder.Push(query) : Cached(topic, channel, query);
 
@@ -160,7 +162,8 @@ internal sealed class Gossip
         return repair.Repair(outdated, storage ?? [.. outdated.All]);
     }
 
-    /// <summary>Whether the next publication may overwrite a channel's routes. Not on the consensus committee's channel, where timeout objects in flight still refer to theirs.</summary>
+    /// <summary>Whether the next publication may overwrite a channel's routes. Not on the consensus committee's
+    /// channel, where timeout objects in flight still refer to theirs.</summary>
     private bool ReusesArrays(Channel channel) => repair is not null && channel != Channel.ConsensusCommittee;
 
     /// <summary>Advances the meshes to the current period, which is a span in which no link fault or pause begins or

@@ -41,7 +41,8 @@ internal sealed record GossipSpec
     /// </summary>
     internal SimDuration Settling => Heartbeat.Times(AnnouncedHeartbeats + 1);
 
-    /// <summary>An upper bound on hops in a repaired mesh: the depth of a tree of minimum degree, plus one. If all members are direct peers, it is 1.</summary>
+    /// <summary>An upper bound on hops in a repaired mesh: the depth of a tree of minimum degree, plus one. If all
+    /// members are direct peers, it is 1.</summary>
     internal int MaxHops(int members)
     {
         int hops = 1;

@@ -1,6 +1,7 @@
 namespace FlowSim.Network;
 
-/// <summary>Tracks when each execution node's ledger service, the separate process that holds its execution state, is ready to serve.</summary>
+/// <summary>Tracks when each execution node's ledger service, the separate process that holds its execution state, is
+/// ready to serve.</summary>
 /// <remarks>A service outlives its node's restarts. But it owns the state's files, so it stops when they are replaced
 /// or rolled back. It then serves nothing until it has loaded the state again (flow-go cmd/ledger/main.go).</remarks>
 internal sealed class LedgerServices(int nodes)
@@ -10,7 +11,8 @@ internal sealed class LedgerServices(int nodes)
 
     private readonly int[] compressions = new int[nodes];
 
-    /// <param name="compression">The factor by which an upgrade study's compressed time shortens the next loading; 1 for none.</param>
+    /// <param name="compression">The factor by which an upgrade study's compressed time shortens the next loading; 1
+    /// for none.</param>
     public void Stop(int node, int compression) => (readyAt[node], compressions[node]) = (SimTime.Never, compression);
 
     /// <summary>Starts a node's service if it is stopped, and returns when it is ready.</summary>

@@ -60,6 +60,7 @@ internal sealed record ProcessingSpec
     /// <summary>Time for an access node to decode, validate and forward a call.</summary>
     public Quantiles ServeCall { get; init; } = Quantiles.Constant(0);
 
-    /// <summary>Whether validating a proposal can take any time: the largest value of either of its parts is positive.</summary>
+    /// <summary>Whether validating a proposal can take any time: the largest value of either of its parts is
+    /// positive.</summary>
     internal bool ValidationTakesTime => ValidateProposal.Tail[^1] > 0 || CheckSignature.Tail[^1] > 0;
 }

@@ -7,7 +7,8 @@ namespace FlowSim.Network;
 internal sealed record RelayRate(SimTime Since, long BitsPerSecond);
 
 /// <summary>Measures the bandwidth that nodes need to relay gossip. It does not affect the run.</summary>
-/// <remarks>Rates are means over periods that end when a disturbance begins or ends, so that undisturbed time does not dilute them. Each member of a topic is assumed to send the topic's mean number of copies.</remarks>
+/// <remarks>Rates are means over periods that end when a disturbance begins or ends, so that undisturbed time does not
+/// dilute them. Each member of a topic is assumed to send the topic's mean number of copies.</remarks>
 internal sealed class RelayTraffic
 {
     /// <summary>Queues are assumed to absorb a shorter burst.</summary>
@@ -86,7 +87,8 @@ internal sealed class RelayTraffic
 
         public long Bits { get; set; }
 
-        /// <summary>The mean bits that a member with mesh peers sends of one message, scaled by the share of the members that the message reaches.</summary>
+        /// <summary>The mean bits that a member with mesh peers sends of one message, scaled by the share of the
+        /// members that the message reaches.</summary>
         public long BitsPerMember(Routes routes, long bytes)
         {
             if (version != routes.Mesh.Version) Count(routes.Mesh);
@@ -94,7 +96,8 @@ internal sealed class RelayTraffic
             return 8 * bytes * copies / connected * routes.Reached / connected;
         }
 
-        /// <summary>Counts the copies of one message. A member sends to all its mesh peers, except the one from which it got the message; the publisher's extra copy is the initial 1.</summary>
+        /// <summary>Counts the copies of one message. A member sends to all its mesh peers, except the one from which
+        /// it got the message; the publisher's extra copy is the initial 1.</summary>
         private void Count(TopicMesh mesh)
         {
             (version, connected, copies) = (mesh.Version, 0, 1);

@@ -17,7 +17,9 @@ internal readonly record struct RouteQuery(
 
 /// <summary>Finds when a published message first reaches each member of its topic, by Dijkstra's algorithm.</summary>
 /// <remarks>An edge's cost is the queueing and transmission time on the sender's uplink, the latency under link faults,
-/// and the per-hop cost. The mesh and the online nodes are those at publication time. A holder is a member that has the message, and a turn is a copy's position, from 1, among those that it sends. Times are nanoseconds since publication.</remarks>
+/// and the per-hop cost. The mesh and the online nodes are those at publication time. A holder is a member that has the
+/// message, and a turn is a copy's position, from 1, among those that it sends. Times are nanoseconds since
+/// publication.</remarks>
 internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults linkFaults,
     PeerStates peers, KeyedRandom random)
 {
@@ -230,7 +232,8 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
         }
     }
 
-    /// <summary>Follows an IHAVE, its IWANT and the message across a link. They use three consecutive attempt numbers.</summary>
+    /// <summary>Follows an IHAVE, its IWANT and the message across a link. They use three consecutive attempt
+    /// numbers.</summary>
     private void Request(int holder, int member, long announced, ulong attempt)
     {
         (int from, int to) = (NodeOf(holder), NodeOf(member));

@@ -6,7 +6,8 @@ namespace FlowSim.Network;
 /// </summary>
 /// <remarks>Without faults and transmission times, a member's route comes from the peer with the earliest offer. Among
 /// equal offers, it comes from the peer that <see cref="RouteFinder"/> settles first: by time, then by position. That
-/// order needs a positive cost per hop. A holder is a member that has the message. Its offer to a peer is the time at which its copy would arrive, and a turn is that copy's position among those that it sends.</remarks>
+/// order needs a positive cost per hop. A holder is a member that has the message. Its offer to a peer is the time at
+/// which its copy would arrive, and a turn is that copy's position among those that it sends.</remarks>
 internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, PeerStates peers)
 {
     private readonly long hopCost = spec.HopCost.Nanoseconds;
@@ -115,7 +116,8 @@ internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, 
         return time == otherTime ? member < other : time < otherTime;
     }
 
-    /// <summary>Recomputes the turns around the affected members. A changed edge also moves its siblings' places in the sender's queue, and so delays or advances their subtrees.</summary>
+    /// <summary>Recomputes the turns around the affected members. A changed edge also moves its siblings' places in the
+    /// sender's queue, and so delays or advances their subtrees.</summary>
     private void RecountTurns(TopicMesh mesh, int origin)
     {
         foreach (int member in affected.Items())

@@ -5,8 +5,8 @@ namespace FlowSim.Network;
 /// <summary>The GossipSub mesh of one topic: which members forward its messages to which.</summary>
 /// <remarks>
 /// <para>Members are addressed by their position in <see cref="Members"/>. A node that goes offline loses its edges at
-/// once. Each member grafts (adds) and prunes edges at its own heartbeat. Heartbeats are not events: they are applied lazily, when
-/// the mesh is used or its members change.</para>
+/// once. Each member grafts (adds) and prunes edges at its own heartbeat. Heartbeats are not events: they are applied
+/// lazily, when the mesh is used or its members change.</para>
 /// <para>An edge across a partition does not count towards a degree, and works again when the partition ends. Peer
 /// scores and the prune backoff are not modelled.</para>
 /// <para>A mesh that forms during a partition stays split, as each member has enough peers on its own side. In

@@ -140,7 +140,8 @@ internal sealed class Transport(
         }
     }
 
-    /// <summary>Begins the record of a receipt's redundant copies. Null for other messages, and for the consensus nodes, which may use every receipt.</summary>
+    /// <summary>Begins the record of a receipt's redundant copies. Null for other messages, and for the consensus
+    /// nodes, which may use every receipt.</summary>
     private RedundantReceipts.Multicast? SkippedCopiesOf(Message message, int from, int[] audience)
     {
         if (message is not Message.Pipeline.Receipt receipt) return null;

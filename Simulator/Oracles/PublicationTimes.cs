@@ -17,7 +17,8 @@ internal sealed class PublicationTimes(CheckedNodes cast) : Oracle(
     private readonly BlockId[] taken = new BlockId[cast.Nodes];
     private readonly SimTime[] target = new SimTime[cast.Nodes];
 
-    /// <summary>The shortest time before publication at which any image builds late; the maximum if none does.</summary>
+    /// <summary>The shortest time before publication at which any image builds late; the maximum if none
+    /// does.</summary>
     private readonly long shortestLead = cast.Spec.AllRules.Select(rules => rules.BuildLead.Nanoseconds)
         .Where(lead => lead > 0).Append(long.MaxValue).Min();
 

@@ -1,6 +1,7 @@
 namespace FlowSim.Oracles;
 
-/// <summary>Checks that no block includes an expired collection. A collection's reference block is the oldest of those that its transactions name, and it expires a fixed number of heights later.</summary>
+/// <summary>Checks that no block includes an expired collection. A collection's reference block is the oldest of those
+/// that its transactions name, and it expires a fixed number of heights later.</summary>
 internal sealed class ReferencesAreFresh(CheckedNodes cast) : Oracle(
     "The reference block of every collection in a block is below that block and has not expired.", cast)
 {

@@ -3,7 +3,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Oracles;
 
-/// <summary>Records the cruise control settings that operators replaced on running nodes, each with the network's highest view at the time. <see cref="PublicationTimes"/> still accepts them for blocks from before the change.</summary>
+/// <summary>Records the cruise control settings that operators replaced on running nodes, each with the network's
+/// highest view at the time. <see cref="PublicationTimes"/> still accepts them for blocks from before the
+/// change.</summary>
 internal sealed class ReplacedTimings(CheckedNodes checkedNodes)
 {
     public static readonly Type[] ObservedNotices =

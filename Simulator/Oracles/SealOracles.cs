@@ -1,6 +1,7 @@
 namespace FlowSim.Oracles;
 
-/// <summary>Checks, at each finalization, that a node's sealed height is below its finalized height and has not dropped.</summary>
+/// <summary>Checks, at each finalization, that a node's sealed height is below its finalized height and has not
+/// dropped.</summary>
 internal sealed class SealedBelowFinal : Oracle
 {
     private readonly Seal ofRoot;

@@ -7,7 +7,8 @@ namespace FlowSim.Oracles;
 /// Checks each seal when the block that carries it is first incorporated. Enough execution nodes of the sealed block's
 /// epoch must have produced the result, counting nodes that lost their disk. Each chunk needs enough approvals from the
 /// verifiers assigned by the block that first includes the result. Block validation checks neither condition, so both
-/// apply only to honest proposers, and not to emergency seals. The required number of approvals is the proposer's own setting.
+/// apply only to honest proposers, and not to emergency seals. The required number of approvals is the proposer's own
+/// setting.
 /// </summary>
 internal sealed class SealsAreEarned : Oracle
 {
@@ -81,7 +82,8 @@ internal sealed class SealsAreEarned : Oracle
         }
     }
 
-    /// <summary>Records how many approvals a block's seals need. A result keeps the requirement from when its builder first handled it, so this is the builder's lowest setting since the oldest sealed result was computed.</summary>
+    /// <summary>Records how many approvals a block's seals need. A result keeps the requirement from when its builder
+    /// first handled it, so this is the builder's lowest setting since the oldest sealed result was computed.</summary>
     private void NoteOwnApprovals(NodeId builder, Block block)
     {
         if (block.Payload is not Payload.Main { Seals: [var oldest, ..] }) return;
@@ -92,7 +94,8 @@ internal sealed class SealsAreEarned : Oracle
 
     private static long KeyOf(int chunk, NodeId verifier) => ((long)chunk << 32) + verifier.Index;
 
-    /// <summary>A result's evidence, created if necessary; null if it has none and its height is already sealed.</summary>
+    /// <summary>A result's evidence, created if necessary; null if it has none and its height is already
+    /// sealed.</summary>
     private Merits? MeritsOf(ResultId id, Height height, SimTime computedAt = default)
     {
         Merits? known = merits.Find(id.Value);

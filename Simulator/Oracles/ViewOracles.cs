@@ -71,7 +71,8 @@ internal sealed class ViewsHaveEvidence(CheckedNodes cast, KnownBlocks blocks) :
             throw Broken(entry, view, $"{what} with the QC of view {qc.View}", $"it {fault}");
     }
 
-    /// <summary>Why a message's certificates do not justify its view, as a phrase after "it"; null if they do.</summary>
+    /// <summary>Why a message's certificates do not justify its view, as a phrase after "it"; null if they
+    /// do.</summary>
     private static string? FaultOf(View view, QuorumCertificate qc, TimeoutCertificate? tc)
     {
         if (view.Follows(qc.View)) return tc is null ? null : "includes a TC although its QC suffices";

@@ -4,7 +4,9 @@ using FlowSim.Upgrades;
 namespace FlowSim.Pipeline;
 
 /// <summary>Decides whether one process meets the conditions of its image's bugs.</summary>
-/// <remarks>A process's age is the number of blocks since the first that it works on. It is cold while younger than a bug's <c>Memory</c>, and warm afterwards. A restored execution node is therefore cold on the oldest blocks that it executes, and a verifier that waits for results is still cold when they come.</remarks>
+/// <remarks>A process's age is the number of blocks since the first that it works on. It is cold while younger than a
+/// bug's <c>Memory</c>, and warm afterwards. A restored execution node is therefore cold on the oldest blocks that it
+/// executes, and a verifier that waits for results is still cold when they come.</remarks>
 /// <param name="node">The node's index.</param>
 /// <param name="start">The process's start. The processes with which a run begins are never cold.</param>
 internal sealed class BugHost(int node, Role role, EngineStart start)

@@ -28,7 +28,8 @@ internal sealed record KeyValueSnapshot(
     /// <summary>Scheduled changes of the consensus parameters; null until one is accepted.</summary>
     public ParameterChange? Parameters { get; init; }
 
-    /// <summary>A hash of the content, modelling flow-go's hash over version and fields. Its first word is an arbitrary tag of the type.</summary>
+    /// <summary>A hash of the content, modelling flow-go's hash over version and fields. Its first word is an arbitrary
+    /// tag of the type.</summary>
     public override ulong Id
     {
         get

@@ -4,7 +4,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim;
 
-/// <summary>Carries out a run's live changes, the settings that operators send to running nodes with flow-go's admin command set-config. Reports those that a node misses, refuses or loses.</summary>
+/// <summary>Carries out a run's live changes, the settings that operators send to running nodes with flow-go's admin
+/// command set-config. Reports those that a node misses, refuses or loses.</summary>
 /// <remarks>Only the effects of a change enter the digest. So one that alters nothing leaves the run as it is.
 /// </remarks>
 internal sealed class AdminCommands(RunSpec spec, ProcessTable processTable, RunObservers observers)
@@ -51,7 +52,8 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable processTable, Run
         settings.On(node, new Notice.Stopped(), now);
     }
 
-    /// <summary>Reports the changes that a restart has undone: those whose value the node's flags do not give it.</summary>
+    /// <summary>Reports the changes that a restart has undone: those whose value the node's flags do not give
+    /// it.</summary>
     public void Started(SimTime now, int node, int image)
     {
         settings.On(node, new Notice.Runs(image, default), now);

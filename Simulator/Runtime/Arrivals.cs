@@ -4,7 +4,8 @@ using FlowSim.Specs;
 
 namespace FlowSim;
 
-/// <summary>The workload generator: schedules client calls one at a time, and the transactions that governance sends from the service account.</summary>
+/// <summary>The workload generator: schedules client calls one at a time, and the transactions that governance sends
+/// from the service account.</summary>
 /// <remarks>A call's time, node and content are drawn by its number, so two parameter sets get the same
 /// workload. Each period of the load numbers its own calls, so a step's rate changes no call outside it.</remarks>
 internal sealed class Arrivals

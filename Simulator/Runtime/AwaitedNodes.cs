@@ -9,9 +9,10 @@ namespace FlowSim;
 /// <param name="Start">When its next process is due to start; if it is loading, when that process started.</param>
 internal sealed record AwaitedNode(int Node, SimTime Since, StopCause Cause, SimTime Start);
 
-/// <summary>Finds the nodes that would have worked again if the run had lasted longer. It changes nothing in the run.</summary>
-/// <remarks>It leaves out the nodes that a fault keeps down, since the run's inputs say when they return. It also leaves out
-/// those that exited on an error, since a restart need not help them.</remarks>
+/// <summary>Finds the nodes that would have worked again if the run had lasted longer. It changes nothing in the
+/// run.</summary>
+/// <remarks>It leaves out the nodes that a fault keeps down, since the run's inputs say when they return. It also
+/// leaves out those that exited on an error, since a restart need not help them.</remarks>
 internal sealed class AwaitedNodes(RunSpec spec, ProcessTable processTable, Operations? operations, StartUps? startUps)
 {
     /// <summary>Each node's last stop. A node that has never run is held down by a fault from the start.</summary>

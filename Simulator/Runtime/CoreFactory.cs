@@ -67,7 +67,8 @@ internal sealed class CoreFactory
     /// <summary>The source of each process's live values; null in a run without live changes.</summary>
     public AdminCommands? Admin { get; set; }
 
-    /// <summary>The network's finalized height when each node's process started; null unless a bug depends on it.</summary>
+    /// <summary>The network's finalized height when each node's process started; null unless a bug depends on
+    /// it.</summary>
     private Height?[] NetworkHeads => field ??= new Height?[spec.Nodes.Count];
 
     /// <summary>Records that a node's next process starts during the run.</summary>

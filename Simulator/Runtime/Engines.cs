@@ -104,7 +104,8 @@ internal sealed class Engines
         plan.Begin(plan.EpochOf(root), root.State);
         if (rootRange is null) return;
 
-        // The root has no beacon, but like every snapshot it names the range that is in force. The contract's first boundary is a placeholder.
+        // The root has no beacon, but like every snapshot it names the range that is in force. The contract's first
+        // boundary is a placeholder.
         Seal last = ((Payload.Main)root.Payload!).LastSeal;
         rootRange = ((SystemContracts)last.Result.Contracts!).Versions.Boundaries.Skip(1)
             .LastOrDefault(boundary => boundary.Height <= last.Height.Next, rootRange.Value);
@@ -200,7 +201,8 @@ internal sealed class Engines
     private bool EnforcesRanges(int node) =>
         rootRange is not null && run.Nodes[node].Role is Role.Execution or Role.Verification;
 
-    /// <summary>A process's stop control at version boundaries; null without an image, or if version ranges replace it.</summary>
+    /// <summary>A process's stop control at version boundaries; null without an image, or if version ranges replace
+    /// it.</summary>
     private StopControl? StopOf(int node, Image? image) => image is null || EnforcesRanges(node)
         ? null
         : Operations!.Adjusted(node, run.Upgrade!.Strategy.StopOf(run.Nodes[node].Role, image, ranks[node]));

@@ -4,7 +4,8 @@ using FlowSim.HotStuff;
 
 namespace FlowSim;
 
-/// <content>Executes the effects (sends, timers, jobs, exits) that the nodes' state machines emit. EventLoop.cs has the fields and the loop. A node's clock is ahead of true time by its clock offset.</content>
+/// <content>Executes the effects (sends, timers, jobs, exits) that the nodes' state machines emit. EventLoop.cs has the
+/// fields and the loop. A node's clock is ahead of true time by its clock offset.</content>
 internal sealed partial class EventLoop
 {
     private void CarryOut(in Event due, SimDuration offset)
@@ -94,7 +95,8 @@ internal sealed partial class EventLoop
         }
     }
 
-    /// <summary>Reports a notice. A view change also takes a disk write, and a bootstrap completes a node's start.</summary>
+    /// <summary>Reports a notice. A view change also takes a disk write, and a bootstrap completes a node's
+    /// start.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Report(int node, Notice notice)
     {

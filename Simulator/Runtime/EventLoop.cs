@@ -11,7 +11,10 @@ namespace FlowSim;
 
 /// <summary>The event loop: passes inputs to the nodes' state machines and executes their effects. It holds no protocol
 /// rule.</summary>
-/// <remarks>The constructor wires a run together. <see cref="Run"/> then takes one event at a time, and EventLoop.Effects.cs turns the resulting effects into future events. As shortcuts, <see cref="TimeoutInboxes"/> and <see cref="DeferredDelivery"/> keep most messages out of the queue, and deliver them before their receiver's next event.</remarks>
+/// <remarks>The constructor wires a run together. <see cref="Run"/> then takes one event at a time, and
+/// EventLoop.Effects.cs turns the resulting effects into future events. As shortcuts, <see cref="TimeoutInboxes"/> and
+/// <see cref="DeferredDelivery"/> keep most messages out of the queue, and deliver them before their receiver's next
+/// event.</remarks>
 internal sealed partial class EventLoop
 {
     private const int BatchSize = 1 << 12;

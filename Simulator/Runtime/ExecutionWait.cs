@@ -12,7 +12,8 @@ internal sealed class ExecutionWait(RunSpec spec, AwaitedBlocks awaited)
     /// <summary>When the run ends unless there is more progress.</summary>
     public SimTime End { get; private set; } = spec.Stop.Time;
 
-    /// <summary>Extends the run beyond a pause that operators end by starting nodes, and beyond a slow start after it. A run that ended in the pause would look halted.</summary>
+    /// <summary>Extends the run beyond a pause that operators end by starting nodes, and beyond a slow start after it.
+    /// A run that ended in the pause would look halted.</summary>
     public void Allow(SimTime until)
     {
         const ulong Slow = ulong.MaxValue / 100 * 99;

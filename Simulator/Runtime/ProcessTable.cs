@@ -80,7 +80,8 @@ internal sealed class ProcessTable
     public int ChunkFaultsOf(int node) =>
         CoreOf(node).Verifier?.Faults ?? (SavedBy(node) as VerificationDisk)?.Faults ?? 0;
 
-    /// <summary>Copies a running process's persisted state to its disk. This is slow during a stall, when nothing is pruned.</summary>
+    /// <summary>Copies a running process's persisted state to its disk. This is slow during a stall, when nothing is
+    /// pruned.</summary>
     public NodeDisk Flush(int node)
     {
         NodeDisk disk = disks[node];
@@ -131,7 +132,8 @@ internal sealed class ProcessTable
 
     public void Freeze(int node, SimTime until) => processes[node].StandsUntil = SimTime.Max(StandsUntil(node), until);
 
-    /// <summary>The role state on a node's flushed disk; null if a built-in engine is running, which callers ask directly.</summary>
+    /// <summary>The role state on a node's flushed disk; null if a built-in engine is running, which callers ask
+    /// directly.</summary>
     private object? SavedBy(int node) => CoreOf(node).HasBuiltInEngine ? null : Flush(node).OfRole;
 
     private void Replace(int node, NodeDisk disk)

@@ -7,7 +7,8 @@ using FlowSim.Upgrades;
 namespace FlowSim;
 
 /// <summary>Applies faults and operator actions to nodes.</summary>
-/// <remarks>Each action is a <see cref="NodeCommand"/> in the event queue, which <see cref="CarryOut"/> executes when it is due. A start may first wait for the image's start-up time, and then for a schema migration.</remarks>
+/// <remarks>Each action is a <see cref="NodeCommand"/> in the event queue, which <see cref="CarryOut"/> executes when
+/// it is due. A start may first wait for the image's start-up time, and then for a schema migration.</remarks>
 internal sealed class Processes
 {
     private readonly RunSpec spec;

@@ -53,7 +53,8 @@ internal static class SporkRoot
         return new Snapshot(segment, Beacons: []);
     }
 
-    /// <summary>A new key-value store of the protocol state, with nothing that governance has set or scheduled.</summary>
+    /// <summary>A new key-value store of the protocol state, with nothing that governance has set or
+    /// scheduled.</summary>
     /// <remarks>A planned spork has the newest version that its image reads, which is the bootstrap tool's default. A
     /// spork that repairs an outage leaves most nodes their image, so operators name the chain's version instead
     /// (--kvstore-version).</remarks>

@@ -5,7 +5,8 @@ using FlowSim.HotStuff;
 namespace FlowSim;
 
 /// <summary>Schedules all nodes' timers on the event queue.</summary>
-/// <remarks>In a timer's event, the sender field holds the timer's generation, a counter that reveals superseded events. The payload is the timer's kind (null for the view timer).</remarks>
+/// <remarks>In a timer's event, the sender field holds the timer's generation, a counter that reveals superseded
+/// events. The payload is the timer's kind (null for the view timer).</remarks>
 internal sealed class TimerScheduler(EventScheduler scheduler, int nodes)
 {
     private readonly Timers timers = new(nodes * TimerNames.Count);

@@ -1,6 +1,7 @@
 namespace FlowSim;
 
-/// <summary>When each recent view was first entered by any node, which bounds when nodes can time out in it. <see cref="TimeoutInboxes"/> uses it to decide whether timeout objects can stay deferred.</summary>
+/// <summary>When each recent view was first entered by any node, which bounds when nodes can time out in it.
+/// <see cref="TimeoutInboxes"/> uses it to decide whether timeout objects can stay deferred.</summary>
 /// <param name="timeout">The minimum time from entering a view until a timeout object for it can be sent, less the
 /// longest validation time.</param>
 internal sealed class ViewEntries(SimDuration timeout)

@@ -6,8 +6,8 @@ namespace FlowSim.Sealing;
 /// <summary>Requests missing approvals from the assigned verifiers while sealing lags.</summary>
 /// <remarks>
 /// <para>flow-go engine/consensus/sealing/core.go (requestPendingApprovals), approvals/request_tracker.go. It runs on
-/// each finalized block. A blackout is the random delay before a chunk's next request. The first begins when its approvals are first found missing, so no
-/// request is sent immediately.</para>
+/// each finalized block. A blackout is the random delay before a chunk's next request. The first begins when its
+/// approvals are first found missing, so no request is sent immediately.</para>
 /// <para>flow-go repeats every request for as long as a stall lasts, so their number grows with the square of its
 /// length. Here a request is suspended after some attempts, unless it is for one of the lowest unsealed heights, which
 /// sealing needs first. Any answer shows that asking works again, and resumes all suspended requests.</para>

@@ -1,6 +1,7 @@
 namespace FlowSim.Sealing;
 
-/// <summary>An execution result that a consensus node knows, with its receipts, approvals and the blocks that incorporate it.</summary>
+/// <summary>An execution result that a consensus node knows, with its receipts, approvals and the blocks that
+/// incorporate it.</summary>
 /// <param name="executors">How many receipts to make room for.</param>
 internal sealed class KnownResult(ExecutionResult result, int executors)
 {
@@ -73,7 +74,8 @@ internal sealed class KnownResult(ExecutionResult result, int executors)
         return true;
     }
 
-    /// <summary>Whether a verifier has approved a chunk. Also true for an invalid chunk index, so that such an approval is ignored like a duplicate.</summary>
+    /// <summary>Whether a verifier has approved a chunk. Also true for an invalid chunk index, so that such an approval
+    /// is ignored like a duplicate.</summary>
     public bool IsApprovedBy(int chunk, NodeId approver) =>
         (uint)chunk >= (uint)chunks || approvals.Items().Contains(KeyOf(chunk, approver));
 

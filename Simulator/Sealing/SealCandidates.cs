@@ -4,7 +4,9 @@ using FlowSim.Pipeline;
 namespace FlowSim.Sealing;
 
 /// <summary>Tracks a node's sealable results, by receipts, approvals and emergency sealing.</summary>
-/// <remarks>A result becomes known by a receipt, and is incorporated by the first block of a fork that includes it. That block's child assigns the verifiers. With their approvals, or in emergency sealing, its seal enters the seal pool. See flow-go engine/consensus/{matching,sealing,approvals}.</remarks>
+/// <remarks>A result becomes known by a receipt, and is incorporated by the first block of a fork that includes it.
+/// That block's child assigns the verifiers. With their approvals, or in emergency sealing, its seal enters the seal
+/// pool. See flow-go engine/consensus/{matching,sealing,approvals}.</remarks>
 internal sealed class SealCandidates
 {
     private readonly Roster roster;

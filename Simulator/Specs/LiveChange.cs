@@ -15,7 +15,8 @@ internal sealed record LiveChange(SimTime At, SimDuration Over, NodeSet Nodes, I
 
     public bool ChangesCruiseControl => Values.Any(value => value.IsCruiseControl);
 
-    /// <summary>Returns the configured cruise control settings, and every combination of them with the lowest and the highest live value of each setting. A minimum view duration is capped by the maximum, which prevails.</summary>
+    /// <summary>Returns the configured cruise control settings, and every combination of them with the lowest and the
+    /// highest live value of each setting. A minimum view duration is capped by the maximum, which prevails.</summary>
     public static IEnumerable<CruiseControlConfig> Extremes(CruiseControlConfig flags, IEnumerable<LiveValue> values)
     {
         CruiseControlConfig[] all = [flags];

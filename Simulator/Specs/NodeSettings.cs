@@ -42,7 +42,8 @@ internal sealed class NodeSettings(RunSpec spec)
     /// <summary>A node's pipeline settings without live changes.</summary>
     public PipelineSpec SwitchesOf(int node) => spec.Pipeline!.ForNode(node, spec.Upgrade?.Images[ImageOf(node)].Name);
 
-    /// <summary>The number of approvals that a node required at the given time. A result keeps the number that applied when the node began to collect its approvals.</summary>
+    /// <summary>The number of approvals that a node required at the given time. A result keeps the number that applied
+    /// when the node began to collect its approvals.</summary>
     public int ApprovalsAt(int node, SimTime at)
     {
         int required = SwitchesOf(node).Sealing.RequiredApprovals;
@@ -58,7 +59,8 @@ internal sealed class NodeSettings(RunSpec spec)
     public int MinApprovalsSince(int node, SimTime at) => (changes[node] ?? [])
         .Where(change => change.At > at).Select(change => change.At).Append(at).Min(time => ApprovalsAt(node, time));
 
-    /// <summary>Whether a node's current setting equals the given value, so that applying it would change nothing.</summary>
+    /// <summary>Whether a node's current setting equals the given value, so that applying it would change
+    /// nothing.</summary>
     public bool Has(int node, LiveValue value)
     {
         if (value.IsCruiseControl) return CruiseControlOf(node).With(value) == CruiseControlOf(node);

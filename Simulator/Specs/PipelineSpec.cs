@@ -52,7 +52,8 @@ internal sealed record PipelineSpec
     /// <summary>Whether the run-wide settings, or those of any node, meet a test.</summary>
     internal bool Anywhere(Func<PipelineSpec, bool> test) => test(this) || OfNodes.Any(switches => test(switches.Spec));
 
-    /// <summary>The distribution of the time that a starting execution node needs to load its state, or to connect to the ledger service that holds it.</summary>
+    /// <summary>The distribution of the time that a starting execution node needs to load its state, or to connect to
+    /// the ledger service that holds it.</summary>
     internal Quantiles LoadTime(ProcessingSpec work) =>
         Execution.Ledger == LedgerPlace.InProcess ? work.LoadState : work.ReachLedger;
 

@@ -16,7 +16,8 @@ internal enum ProcessAge : byte
 }
 
 /// <summary>Which processes deviate on a chunk that a bug affects. A process must meet every condition.</summary>
-/// <param name="Memory">For how many blocks after its start a process counts as cold; 0 if its age does not matter.</param>
+/// <param name="Memory">For how many blocks after its start a process counts as cold; 0 if its age does not
+/// matter.</param>
 /// <param name="SharePerMillion">The probability that a process deviates on such a chunk; null if it always does.
 /// </param>
 internal sealed record BugConditions(ProcessAge When, ulong Memory, long? SharePerMillion)

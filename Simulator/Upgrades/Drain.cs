@@ -1,28 +1,35 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>A procedure for a height-coordinated upgrade with one release, in which no verification node meets a chunk of the other version. Operators stop the execution nodes at the boundary with a manual stop, wait for the last old block's seal, upgrade the verification nodes, and only then the execution nodes. The properties add operators' mistakes.</summary>
+/// <summary>A procedure for a height-coordinated upgrade with one release, in which no verification node meets a chunk
+/// of the other version. Operators stop the execution nodes at the boundary with a manual stop, wait for the last old
+/// block's seal, upgrade the verification nodes, and only then the execution nodes. The properties add operators'
+/// mistakes.</summary>
 /// <param name="Window">Verification nodes stop within this time of the last old block's seal.</param>
 /// <param name="Deadline">How long sealing may stall before operators stop waiting, for that seal or for
 /// verification nodes that could halt sealing.</param>
 /// <param name="Grace">How long after the window execution nodes wait for any late verification node.</param>
 internal sealed record Drain(SimDuration Window, SimDuration Deadline, SimDuration Grace)
 {
-    /// <summary>The height to which operators move the stop to cancel a drain. flow-go has no command that removes a stop.</summary>
+    /// <summary>The height to which operators move the stop to cancel a drain. flow-go has no command that removes a
+    /// stop.</summary>
     public static readonly Height Never = new(999_999_999_999);
 
     /// <summary>The first version boundary, at whose height operators set the manual stop.</summary>
     public VersionBoundary Boundary { get; init; }
 
-    /// <summary>If governance moves or deletes the boundary, how many execution nodes are restarted instead of being given a new stop.</summary>
+    /// <summary>If governance moves or deletes the boundary, how many execution nodes are restarted instead of being
+    /// given a new stop.</summary>
     public int RestartsOnChange { get; init; }
 
-    /// <summary>How many other execution nodes have an operator who learns of a moved or deleted boundary only when the node stops.</summary>
+    /// <summary>How many other execution nodes have an operator who learns of a moved or deleted boundary only when the
+    /// node stops.</summary>
     public int MissedChanges { get; init; }
 
     /// <summary>How many execution nodes restart once the beacon is sealed, and so lose the manual stop.</summary>
     public int LostStops { get; init; }
 
-    /// <summary>How many other execution nodes lose the manual stop, and get the release automatically when they exit.</summary>
+    /// <summary>How many other execution nodes lose the manual stop, and get the release automatically when they
+    /// exit.</summary>
     public int AutoUpgrades { get; init; }
 
     /// <summary>How many verification nodes have an absent operator.</summary>

@@ -32,10 +32,12 @@ internal sealed class DrainChanges(
     /// <summary>The height of the block that emitted the beacon with the latest announced change.</summary>
     private Height changedIn;
 
-    /// <summary>The node that restarted last, and the height that it must execute before the next one restarts.</summary>
+    /// <summary>The node that restarted last, and the height that it must execute before the next one
+    /// restarts.</summary>
     private (int Node, Height Until)? restarted;
 
-    /// <summary>What an operator does about a change: send the node a new stop, restart it, or miss the news until the node stops.</summary>
+    /// <summary>What an operator does about a change: send the node a new stop, restart it, or miss the news until the
+    /// node stops.</summary>
     private enum Reaction : byte { Resend, Restart, Miss }
 
     /// <summary>The first height under the new rules, as last sealed.</summary>
@@ -121,7 +123,8 @@ internal sealed class DrainChanges(
             && drain.HeightIn(port.LoggedBeacon.Beacon) == ActiveHeight;
         if (!hasLoggedChange) return false;
         Height stop = IsCancelled ? Drain.Never : Height;
-        // A beacon's stop can be replaced only by a lower manual stop, but a manual stop by any other. So if the node refuses, the operator first sets a stop one block lower.
+        // A beacon's stop can be replaced only by a lower manual stop, but a manual stop by any other. So if the node
+        // refuses, the operator first sets a stop one block lower.
         bool isAccepted = port.TryStopAt(stop) || (port.TryStopAt(new Height(stop.Value - 1)) && port.TryStopAt(stop));
         if (!isAccepted) return true;
         stopSet(node);

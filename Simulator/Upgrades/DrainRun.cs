@@ -1,6 +1,9 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Carries out a <see cref="Drain"/>, in three phases. Execution nodes stop at the boundary, and operators wait for the last old block's seal. Then they upgrade the verification nodes within a window. Last, they upgrade the execution nodes. If governance has not announced the boundary by the end of the first phase, they call the drain off.</summary>
+/// <summary>Carries out a <see cref="Drain"/>, in three phases. Execution nodes stop at the boundary, and operators
+/// wait for the last old block's seal. Then they upgrade the verification nodes within a window. Last, they upgrade the
+/// execution nodes. If governance has not announced the boundary by the end of the first phase, they call the drain
+/// off.</summary>
 /// <remarks>Operators see the finalized and sealed heights, the version beacons and their own node's executed height,
 /// and tell each other when a verification node is down or upgraded. Nodes on an older release than the first image
 /// take no part. A runbook's repair suspends the drain.</remarks>
@@ -96,7 +99,8 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         return true;
     }
 
-    /// <summary>What happens to a starting execution node's stop: the node is started paused, is given the manual stop, or has lost it. Null if none of these applies.</summary>
+    /// <summary>What happens to a starting execution node's stop: the node is started paused, is given the manual stop,
+    /// or has lost it. Null if none of these applies.</summary>
     private DrainStep? StepAtStart(int node)
     {
         if (phase > Phase.AwaitingVerifiers || context.Nodes[node].Role != Role.Execution || !IsOld(node)) return null;
@@ -138,7 +142,9 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         }
     }
 
-    /// <summary>Waits for the last old block's seal, or for the deadline. The deadline runs only while an execution node waits at the boundary, sealing stalls and no incident is open: while there is a backlog, acting sooner would not resume execution any sooner.</summary>
+    /// <summary>Waits for the last old block's seal, or for the deadline. The deadline runs only while an execution
+    /// node waits at the boundary, sealing stalls and no incident is open: while there is a backlog, acting sooner
+    /// would not resume execution any sooner.</summary>
     private void AwaitSeal(SimTime now)
     {
         bool holdsUp = Waiting().Any(IsAtHeight);
@@ -153,7 +159,8 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         else OpenWindow(now, isSealed ? DrainStep.Sealed : DrainStep.SealOverdue);
     }
 
-    /// <summary>Whether the runbook has given up or, without one, whether faults that never end prevent seals.</summary>
+    /// <summary>Whether the runbook has given up or, without one, whether faults that never end prevent
+    /// seals.</summary>
     private bool IsSealHopeless(SimTime now) =>
         runbook?.HasGivenUp ?? context.Lasting?.PreventSeals(now, stalledSince) ?? false;
 
@@ -191,7 +198,8 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         bool IsDue(int node, SimTime due) => (due <= now && IsPresent(node)) || !IsOld(node);
     }
 
-    /// <summary>Waits for the verification nodes that are not upgraded yet: until the deadline if they could halt sealing, or else until the grace period ends.</summary>
+    /// <summary>Waits for the verification nodes that are not upgraded yet: until the deadline if they could halt
+    /// sealing, or else until the grace period ends.</summary>
     private void AwaitVerifiers(SimTime now)
     {
         int[] old = [.. verifiers.Select(verifier => verifier.Node),
@@ -209,7 +217,9 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
             context.Nodes[node].Weight > 0 && (IsOld(node) || !context.Restarts.IsUp(node));
     }
 
-    /// <summary>Turns on emergency sealing, because old verifiers will meet new chunks. That could seal an incorrect result, so it is done only if the old blocks are sealed and every execution node ran the right version for them.</summary>
+    /// <summary>Turns on emergency sealing, because old verifiers will meet new chunks. That could seal an incorrect
+    /// result, so it is done only if the old blocks are sealed and every execution node ran the right version for
+    /// them.</summary>
     private void SealUnverified(SimTime now)
     {
         if (context.Chain.Sealed.Next < Height || hasEarlyExecutor || !Old(Role.Execution).All(TakesPart)) return;
@@ -235,7 +245,8 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         }
     }
 
-    /// <summary>Abandons the drain. A stop that has taken effect cannot be lifted, so the execution nodes restart.</summary>
+    /// <summary>Abandons the drain. A stop that has taken effect cannot be lifted, so the execution nodes
+    /// restart.</summary>
     private void CallOff(SimTime now)
     {
         phase = Phase.CalledOff;

@@ -58,7 +58,8 @@ internal sealed class HealthGate(OperatorContext context, GateCheck check, Func<
         _ => throw new InvalidOperationException(),
     };
 
-    /// <summary>Compares each upgraded execution node's own result with the seal, once the node has caught up and has executed a sealed block since its upgrade.</summary>
+    /// <summary>Compares each upgraded execution node's own result with the seal, once the node has caught up and has
+    /// executed a sealed block since its upgrade.</summary>
     /// <returns>Whether every upgraded execution node has matched a seal.</returns>
     public bool CompareResults()
     {

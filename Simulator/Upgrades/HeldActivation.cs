@@ -1,6 +1,8 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Holds back governance's transaction that schedules a new version, until every rollout has finished and passed a last health check. The transaction is never sent if a rollout is stopped or withdrawn, or if the runbook calls the upgrade off.</summary>
+/// <summary>Holds back governance's transaction that schedules a new version, until every rollout has finished and
+/// passed a last health check. The transaction is never sent if a rollout is stopped or withdrawn, or if the runbook
+/// calls the upgrade off.</summary>
 /// <param name="plan">The plan of the recovery runbook; null without one.</param>
 /// <param name="send">Submits the transaction.</param>
 internal sealed class HeldActivation(
@@ -17,7 +19,8 @@ internal sealed class HeldActivation(
     private bool HaveAllFinished =>
         Rollouts.All(run => run.IsFinished) && context.Pause.Procedures.All(run => run.IsFinished);
 
-    /// <summary>Starts polling at the time for which the transaction was planned. Polls wait while rollouts are paused.</summary>
+    /// <summary>Starts polling at the time for which the transaction was planned. Polls wait while rollouts are
+    /// paused.</summary>
     public void Begin(SimTime earliest)
     {
         plan?.Hold(call, isHeld: true);

@@ -33,7 +33,8 @@ internal interface IProcedureHost
 {
     IUpgradeProcedure Create(IReadOnlyList<ProcedureSetting> settings);
 
-    /// <summary>Executes a run under a watchdog, which abandons it if a call of the user's code does not return.</summary>
+    /// <summary>Executes a run under a watchdog, which abandons it if a call of the user's code does not
+    /// return.</summary>
     /// <exception cref="RuleException">A call did not return in time.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     T Supervise<T>(Func<T> run, ProcedureCalls calls, CancellationToken cancel);

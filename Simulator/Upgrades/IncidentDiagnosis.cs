@@ -13,12 +13,14 @@ internal interface IExecutionDatabase
     bool ContradictsSeal { get; }
 }
 
-/// <summary>Finds the cause of an incident from the chain, the logs and the nodes' databases, as operators who follow the runbook would. An upgrade leads from the previous version (image 0) to the release.</summary>
+/// <summary>Finds the cause of an incident from the chain, the logs and the nodes' databases, as operators who follow
+/// the runbook would. An upgrade leads from the previous version (image 0) to the release.</summary>
 /// <param name="databaseOf">An execution node's database; null until it has one.</param>
 internal sealed class IncidentDiagnosis(
     OperatorContext context, VersionPlan plan, NodeLogs logs, Func<int, IExecutionDatabase?> databaseOf)
 {
-    /// <summary>Operators resort to a spork after <see cref="FruitlessRepairs"/> repairs without a new seal, or after <see cref="MaxRepairs"/> repairs of outages in total.</summary>
+    /// <summary>Operators resort to a spork after <see cref="FruitlessRepairs"/> repairs without a new seal, or after
+    /// <see cref="MaxRepairs"/> repairs of outages in total.</summary>
     private const int FruitlessRepairs = 2, MaxRepairs = 6;
 
     private readonly RollBackDiagnosis rollBack = new(context, logs);
@@ -68,10 +70,13 @@ internal sealed class IncidentDiagnosis(
         return IncidentCause.RepairFailed;
     }
 
-    /// <summary>Whether an execution node has failed, contradicts a seal, or executed unsealed blocks with a wrong version.</summary>
+    /// <summary>Whether an execution node has failed, contradicts a seal, or executed unsealed blocks with a wrong
+    /// version.</summary>
     public bool NeedsRollBack(int node) => rollBack.IsNeeded(node);
 
-    /// <summary>Whether an execution node needs a rollback, or executed unsealed blocks with a version that operators have abandoned: a withdrawn release, or a previous version that is faulty or that they force all nodes to leave.</summary>
+    /// <summary>Whether an execution node needs a rollback, or executed unsealed blocks with a version that operators
+    /// have abandoned: a withdrawn release, or a previous version that is faulty or that they force all nodes to
+    /// leave.</summary>
     public bool IsSuspect(int node) => rollBack.IsNeededWithout(node, image => plan.KindOf(image) switch
     {
         ImageKind.Release => plan.IsWithdrawn,

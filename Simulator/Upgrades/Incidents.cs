@@ -1,6 +1,8 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Detects incidents and starts their recovery. Operators poll the chain for stalls, and notice when a node fails. A recovery is either scripted (a <see cref="RecoveryPlan"/> with fixed steps, which this class carries out) or follows the runbook (<see cref="RunbookRun"/>).</summary>
+/// <summary>Detects incidents and starts their recovery. Operators poll the chain for stalls, and notice when a node
+/// fails. A recovery is either scripted (a <see cref="RecoveryPlan"/> with fixed steps, which this class carries out)
+/// or follows the runbook (<see cref="RunbookRun"/>).</summary>
 /// <remarks>
 /// After an alert, further alerts are suppressed for the usual repair time. That time assumes that operators are
 /// available. If the chain resumes before the diagnosis is complete, nothing is done. A spork is not an incident, and
@@ -47,7 +49,8 @@ internal sealed class Incidents
     /// <summary>The drain, whose planned stall is not an incident; null for none.</summary>
     public DrainRun? Drain { get; init; }
 
-    /// <summary>Whether a repair is still to come. A runbook that has had no incident yet counts too, as it would attend to any stuck node in time.</summary>
+    /// <summary>Whether a repair is still to come. A runbook that has had no incident yet counts too, as it would
+    /// attend to any stuck node in time.</summary>
     public bool IsRepairDue(SimTime now) =>
         runbook is null ? Array.Exists(watches, watch => now < watch.OpenUntil) : runbook.IsOpen || count == 0;
 
@@ -97,7 +100,8 @@ internal sealed class Incidents
         context.Attend(now + Interval, node: 0, Look);
     }
 
-    /// <summary>Postpones a second alert for the same stall of sealing while rolled-back nodes load their state, as the repair cannot have taken effect yet.</summary>
+    /// <summary>Postpones a second alert for the same stall of sealing while rolled-back nodes load their state, as the
+    /// repair cannot have taken effect yet.</summary>
     private static void AwaitLoading(SimTime now, Watch watch)
     {
         if (watch.Plan.When != Alarm.NoSeal || watch.OpenUntil <= watch.Since) return;

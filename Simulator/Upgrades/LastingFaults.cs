@@ -2,7 +2,9 @@ using FlowSim.Faults;
 
 namespace FlowSim.Upgrades;
 
-/// <summary>Detects when sealing can never resume, because of faults that last beyond the latest possible end of the run. The run is then not extended for operators' waits and repairs. The simulated operators do not know this, and do not act on it.</summary>
+/// <summary>Detects when sealing can never resume, because of faults that last beyond the latest possible end of the
+/// run. The run is then not extended for operators' waits and repairs. The simulated operators do not know this, and do
+/// not act on it.</summary>
 /// <param name="limit">The latest end of the run.</param>
 /// <param name="executors">How many execution nodes must agree for a seal.</param>
 internal sealed class LastingFaults(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeFault> ofNodes,
@@ -11,7 +13,8 @@ internal sealed class LastingFaults(IReadOnlyList<NodeSpec> nodes, IReadOnlyList
     /// <summary>How long a stall must last under unchanged faults, to allow for nodes that load and catch up.</summary>
     private static readonly SimDuration Threshold = SimDuration.FromSeconds(3_600);
 
-    /// <summary>From when too few execution nodes are left for a seal; never if enough remain. If a seal needs k nodes, this is the k-th latest time at which one goes offline for good.</summary>
+    /// <summary>From when too few execution nodes are left for a seal; never if enough remain. If a seal needs k nodes,
+    /// this is the k-th latest time at which one goes offline for good.</summary>
     private readonly SimTime shortFrom = Enumerable.Range(0, nodes.Count)
         .Where(node => nodes[node].Role == Role.Execution)
         .Select(node => PermanentlyOfflineFrom(node, ofNodes, limit))

@@ -62,7 +62,8 @@ internal sealed class LateOperators(OperatorContext context, Lateness? late)
         else act(now);
     }
 
-    /// <summary>Runs the operator's response to a node's exit now, or defers it until the late operator returns. A deferred response is dropped if something else has started the node by then.</summary>
+    /// <summary>Runs the operator's response to a node's exit now, or defers it until the late operator returns. A
+    /// deferred response is dropped if something else has started the node by then.</summary>
     public void Exited(SimTime now, int node, StopCause cause, Action<SimTime> respond)
     {
         bool isDelayTiedToView = late is { AfterView: not null, Nodes.Members.Length: > 0 };

@@ -119,7 +119,8 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
         if (first != signed) Disagrees(kind, first);
     }
 
-    /// <summary>Records that a node on the given kind of image disagrees with those that produced another result.</summary>
+    /// <summary>Records that a node on the given kind of image disagrees with those that produced another
+    /// result.</summary>
     private void Disagrees(ImageKind kind, Signed other)
     {
         IsReleaseUnstable |= kind == ImageKind.Release && other.IsByRelease;
@@ -159,7 +160,8 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
 
         public void Add(int image, Height executed) => Executed = lastByImage[image] = executed;
 
-        /// <summary>The last height that the node executed with any of the selected images; 0 if it ran none of them.</summary>
+        /// <summary>The last height that the node executed with any of the selected images; 0 if it ran none of
+        /// them.</summary>
         public Height LastWith(Predicate<int> isAmong) =>
             lastByImage.Where(last => isAmong(last.Key)).Select(last => last.Value).DefaultIfEmpty().Max();
     }

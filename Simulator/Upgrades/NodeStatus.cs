@@ -4,7 +4,8 @@ namespace FlowSim.Upgrades;
 /// <param name="executedBy">The highest finalized height that a running execution node has executed; null while it
 /// loads its state.</param>
 /// <param name="lagsInCluster">Whether a node has yet to catch up with one of its clusters.</param>
-/// <param name="hasCaughtUp">A test's own judgement of whether a working node has caught up; null for the usual one.</param>
+/// <param name="hasCaughtUp">A test's own judgement of whether a working node has caught up; null for the usual
+/// one.</param>
 internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restarts, ChainView chain,
     Func<int, Height?> executedBy, Func<int, bool> lagsInCluster, Func<int, bool>? hasCaughtUp)
 {
@@ -19,7 +20,8 @@ internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restart
     /// </summary>
     public bool HasCaughtUp(int node) => IsWorking(node) && (hasCaughtUp?.Invoke(node) ?? IsLevel(node));
 
-    /// <summary>Forgets the rolled-back nodes that work again, and returns whether another is still loading its state.</summary>
+    /// <summary>Forgets the rolled-back nodes that work again, and returns whether another is still loading its
+    /// state.</summary>
     public bool CheckReloading()
     {
         restarts.RolledBack.RemoveWhere(IsWorking);
@@ -34,7 +36,9 @@ internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restart
 
     private static bool IsNear(Height height, Height network) => height.Value + Tolerance >= network.Value;
 
-    /// <summary>The highest height executed by the execution nodes that ran throughout a node's restart, or the finalized height if there are none. They are the yardstick because execution may lag behind finalization under load.</summary>
+    /// <summary>The highest height executed by the execution nodes that ran throughout a node's restart, or the
+    /// finalized height if there are none. They are the yardstick because execution may lag behind finalization under
+    /// load.</summary>
     private Height ExecutedWithout(int node) => Enumerable.Range(0, nodes.Count)
         .Where(other => other != node && nodes[other].Role == Role.Execution && IsWorking(other)
             && restarts.StartedAt(other) <= restarts.StoppedAt(node))

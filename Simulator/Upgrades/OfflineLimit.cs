@@ -7,7 +7,8 @@ internal static class OfflineLimit
     private const long Million = 1_000_000;
 
     /// <summary>Postpones each restart, in order, until the offline limit allows it.</summary>
-    /// <param name="steps">The planned restarts in time order. Their times, here and in the result, are relative to the wave's start.</param>
+    /// <param name="steps">The planned restarts in time order. Their times, here and in the result, are relative to the
+    /// wave's start.</param>
     /// <param name="perMillion">Share of a role's weight that may be down.</param>
     public static RolloutStep[] Keep(List<RolloutStep> steps, IReadOnlyList<NodeSpec> nodes, long perMillion)
     {
@@ -26,7 +27,8 @@ internal static class OfflineLimit
         return [.. kept];
     }
 
-    /// <summary>The weight of a node's role that may be offline when the node restarts, including its own weight.</summary>
+    /// <summary>The weight of a node's role that may be offline when the node restarts, including its own
+    /// weight.</summary>
     public static UInt128 WeightOf(NodeSpec node, IReadOnlyList<NodeSpec> nodes, long perMillion)
     {
         UInt128 total = 0;

@@ -56,7 +56,8 @@ internal sealed class OperatorDelays
     /// node.</summary>
     public SimDuration Response(int node, int incident) => ByOperator(node, FirstIncidentKey + (ulong)incident);
 
-    /// <summary>A node's swap delay, plus a further delay if its operator is unavailable, which all of that operator's nodes share.</summary>
+    /// <summary>A node's swap delay, plus a further delay if its operator is unavailable, which all of that operator's
+    /// nodes share.</summary>
     private SimDuration ByOperator(int node, ulong randomKey)
     {
         var delay = new SimDuration(spec.SwapDelay.Value(swap.About(keys[node]).Draw(randomKey)));

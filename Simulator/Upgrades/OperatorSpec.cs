@@ -211,7 +211,8 @@ internal abstract record NodeCommand(ulong Number, int Image = 0)
     /// <summary>Sends the values of a live change to the process.</summary>
     public sealed record SetConfig(int Change) : NodeCommand(12);
 
-    /// <summary>Spork: gives all nodes, which must be stopped, one new root. Any node can receive the command.</summary>
+    /// <summary>Spork: gives all nodes, which must be stopped, one new root. Any node can receive the
+    /// command.</summary>
     /// <param name="Preparation">How much later the new epoch is scheduled to begin.</param>
     public sealed record BeginAnew(SimDuration Preparation) : NodeCommand(8);
 }

@@ -26,7 +26,8 @@ internal abstract record Pace
             new SimDuration(KeyedRandom.Below(delays.Draw(decider), Length.Nanoseconds + 1));
     }
 
-    /// <summary>A mixture of adoption classes, such as prompt and slow operators. If the shares add up to less than 100 %, the rest never upgrade.</summary>
+    /// <summary>A mixture of adoption classes, such as prompt and slow operators. If the shares add up to less than 100
+    /// %, the rest never upgrade.</summary>
     public sealed record Habits(IReadOnlyList<AdoptionClass> Shares) : Pace
     {
         private const long Million = 1_000_000;

@@ -15,7 +15,8 @@ internal sealed record RestoreRate(
     /// <summary>Restores outside this period are skipped; the others keep their times.</summary>
     public Window During { get; init; } = new(SimTime.Zero, SimTime.Never);
 
-    /// <summary>In a study with compressed time, the factor that shortens a ledger service's loading after a restore; null for none. It preserves the share of nodes that are loading at any time.</summary>
+    /// <summary>In a study with compressed time, the factor that shortens a ledger service's loading after a restore;
+    /// null for none. It preserves the share of nodes that are loading at any time.</summary>
     internal int? Compression { get; init; }
 
     private static readonly ulong Ages = Mix64.OfText("age of a backup");
@@ -73,7 +74,8 @@ internal sealed class RandomRestores
         foreach (int node in rate.Nodes.Members) Await(node, SimTime.Zero, 0);
     }
 
-    /// <summary>Draws the time of a node's next restore, and schedules a callback early enough for its oldest possible backup. The callback in turn plans the restore after it.</summary>
+    /// <summary>Draws the time of a node's next restore, and schedules a callback early enough for its oldest possible
+    /// backup. The callback in turn plans the restore after it.</summary>
     private void Await(int node, SimTime last, int count)
     {
         SimTime at = times.Next(random, keys[node], last, (ulong)count);

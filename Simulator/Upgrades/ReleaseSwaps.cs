@@ -127,7 +127,8 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         if (waiting[swap.Node] == swap) waiting[swap.Node] = null;
     }
 
-    /// <summary>Reports a swap as skipped, once. If the node keeps an older image, the report waits, as the node may still get the release later.</summary>
+    /// <summary>Reports a swap as skipped, once. If the node keeps an older image, the report waits, as the node may
+    /// still get the release later.</summary>
     private void Skip(SimTime now, Swap swap, SkipReason reason)
     {
         int onDisk = context.Installations.OnDisk(swap.Node);

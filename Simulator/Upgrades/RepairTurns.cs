@@ -1,7 +1,9 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Decides which execution and verification nodes a repair may restart while the chain is still sealing.</summary>
-/// <remarks>Nodes that contribute to sealing take turns: one restarts only when no other of its role is on its way back from a repair. If a seal needs that node and no other will return, it restarts anyway, and sealing stalls.</remarks>
+/// <summary>Decides which execution and verification nodes a repair may restart while the chain is still
+/// sealing.</summary>
+/// <remarks>Nodes that contribute to sealing take turns: one restarts only when no other of its role is on its way back
+/// from a repair. If a seal needs that node and no other will return, it restarts anyway, and sealing stalls.</remarks>
 /// <param name="receipts">How many execution nodes must agree on a result for its seal.</param>
 internal sealed class RepairTurns(OperatorContext context, IncidentDiagnosis diagnosis, int receipts)
 {
@@ -84,7 +86,8 @@ internal sealed class RepairTurns(OperatorContext context, IncidentDiagnosis dia
     private bool IsReturning(int node, SimTime now) => !Contributes(node) && diagnosis.Matches(node)
         && !context.Restarts.IsAbandoned(node) && context.Restarts.CanStart(node, now + Timeout);
 
-    /// <summary>Whether operators stop waiting for a repaired node: it has caught up or failed, is stuck, or took too long.</summary>
+    /// <summary>Whether operators stop waiting for a repaired node: it has caught up or failed, is stuck, or took too
+    /// long.</summary>
     private bool IsOver(int node, SimTime stoppedAt, SimTime now)
     {
         if (now >= stoppedAt + Timeout || context.Restarts.IsAbandoned(node)) return true;

@@ -1,9 +1,12 @@
 namespace FlowSim.Upgrades;
 
-/// <content>The repairs that restart nodes in turn (one per role at a time), so that a live chain keeps sealing: the step <see cref="RunbookStep.RepairInTurn"/>, and the end of the upgrade. Repairs.cs has the other steps and the shared state, such as <c>actsAt</c>, which is null for a node that is not being repaired.</content>
+/// <content>The repairs that restart nodes in turn (one per role at a time), so that a live chain keeps sealing: the
+/// step <see cref="RunbookStep.RepairInTurn"/>, and the end of the upgrade. Repairs.cs has the other steps and the
+/// shared state, such as <c>actsAt</c>, which is null for a node that is not being repaired.</content>
 internal sealed partial class Repairs
 {
-    /// <summary>Once the right version is available, a diverged node gets two repairs: a rollback, and then a copy of another node's state.</summary>
+    /// <summary>Once the right version is available, a diverged node gets two repairs: a rollback, and then a copy of
+    /// another node's state.</summary>
     private const int MaxRepairs = 2;
 
     /// <summary>The nodes that have had their turn in the step.</summary>
@@ -62,7 +65,8 @@ internal sealed partial class Repairs
         if (due.Length == 0 && !turns.IsAnyAway) inTurn = null;
     }
 
-    /// <summary>Whether an execution node needs a rollback, is of no use to sealing, and is not being repaired yet.</summary>
+    /// <summary>Whether an execution node needs a rollback, is of no use to sealing, and is not being repaired
+    /// yet.</summary>
     private bool IsBroken(int node) =>
         actsAt[node] is null && diagnosis.NeedsRollBack(node) && !turns.Contributes(node);
 
@@ -73,7 +77,8 @@ internal sealed partial class Repairs
         else CopyState(now, node);
     }
 
-    /// <summary>Whether a node still needs its restart. After a faulty release, that is any node that does not run the right image; otherwise, a working node with suspect results.</summary>
+    /// <summary>Whether a node still needs its restart. After a faulty release, that is any node that does not run the
+    /// right image; otherwise, a working node with suspect results.</summary>
     private bool AwaitsTurn(SimTime now, int node)
     {
         if (served.Contains(node)) return false;

@@ -1,7 +1,9 @@
 namespace FlowSim.Upgrades;
 
 /// <summary>Carries out the steps of the runbook at the nodes.</summary>
-/// <remarks>Each operator acts after a response time. From then on the node follows no rollout. <see cref="RunbookRun"/> begins each step, and polls until it is over. Repairs.InTurn.cs has the repairs that restart one node at a time, while the chain keeps sealing.</remarks>
+/// <remarks>Each operator acts after a response time. From then on the node follows no rollout.
+/// <see cref="RunbookRun"/> begins each step, and polls until it is over. Repairs.InTurn.cs has the repairs that
+/// restart one node at a time, while the chain keeps sealing.</remarks>
 internal sealed partial class Repairs(
     OperatorContext context, VersionPlan plan, NodeLogs logs, IncidentDiagnosis diagnosis, RepairTurns turns)
 {
@@ -261,7 +263,8 @@ internal sealed partial class Repairs(
     }
 
     /// <summary>After the operator's response time, stops a node, applies some commands, and restarts it.</summary>
-    /// <param name="orders">Returns the commands, given the time of the stop; or null to leave the node untouched.</param>
+    /// <param name="orders">Returns the commands, given the time of the stop; or null to leave the node
+    /// untouched.</param>
     private void Act(SimTime now, int node, Func<SimTime, NodeCommand[]?> orders, bool isHeld = false) =>
         ActAt(now + context.Delays.Response(node, occasion), node, orders, isHeld);
 

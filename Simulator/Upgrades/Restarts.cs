@@ -12,7 +12,8 @@ internal sealed class Restarts
     private readonly Func<int, SimTime, bool> canStart;
     private readonly Action<SimTime, int, NodeCommand> give;
 
-    /// <summary>Per node, a counter that rises whenever its pending start is cancelled. A start takes place only if the counter is still as it was when the start was scheduled.</summary>
+    /// <summary>Per node, a counter that rises whenever its pending start is cancelled. A start takes place only if the
+    /// counter is still as it was when the start was scheduled.</summary>
     private readonly int[] planned;
 
     private readonly bool[] isUp;
@@ -210,7 +211,8 @@ internal sealed record OperatorContext(
 
     public RolloutPause Pause { get; } = new((at, node, act) => Give(at, node, new NodeCommand.Attend(act)));
 
-    /// <summary>Schedules an operator's callback, as an event of the given node. Callbacks that concern no particular node use node 0.</summary>
+    /// <summary>Schedules an operator's callback, as an event of the given node. Callbacks that concern no particular
+    /// node use node 0.</summary>
     public void Attend(SimTime at, int node, Action<SimTime> act) => Give(at, node, new NodeCommand.Attend(act));
 
     /// <summary>Whether a node can start at a given time, and its operator is there to start it.</summary>

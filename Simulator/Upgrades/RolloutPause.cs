@@ -18,7 +18,8 @@ internal sealed class RolloutPause(Action<SimTime, int, Action<SimTime>> attend)
     /// <summary>Whether a rollout has something left to do.</summary>
     public bool HasSteps => pending > 0 || Procedures.Any(run => run.HasSteps);
 
-    /// <summary>Schedules a step of a rollout. Any pause before it is due postpones it by that pause's length.</summary>
+    /// <summary>Schedules a step of a rollout. Any pause before it is due postpones it by that pause's
+    /// length.</summary>
     public void Attend(SimTime at, int node, Action<SimTime> act)
     {
         SimDuration before = total;

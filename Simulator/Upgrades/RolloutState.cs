@@ -13,10 +13,12 @@ internal sealed record RolloutState(IReadOnlyList<int> Restarted, int Planned)
     /// <summary>Whether a repair is still to come, which may bring a stuck node back.</summary>
     public bool IsRepairDue { get; init; }
 
-    /// <summary>The nodes that must catch up before the current wave can end; empty while that wave has steps left.</summary>
+    /// <summary>The nodes that must catch up before the current wave can end; empty while that wave has steps
+    /// left.</summary>
     public IReadOnlyList<int> Awaited { get; init; } = [];
 
-    /// <summary>The open steps of the current or next wave that has any, and those that late operators owe from earlier waves; empty if the rollout is over.</summary>
+    /// <summary>The open steps of the current or next wave that has any, and those that late operators owe from earlier
+    /// waves; empty if the rollout is over.</summary>
     public IReadOnlyList<PendingStep> Next { get; init; } = [];
 }
 

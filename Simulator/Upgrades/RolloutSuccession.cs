@@ -1,6 +1,7 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Tracks which rollouts replace which: a later rollout with another image ends an earlier one on the nodes that they share. Rollouts are identified by their index.</summary>
+/// <summary>Tracks which rollouts replace which: a later rollout with another image ends an earlier one on the nodes
+/// that they share. Rollouts are identified by their index.</summary>
 /// <remarks>It schedules no events, so it cannot affect a run in which no rollouts overlap.</remarks>
 internal sealed class RolloutSuccession(IReadOnlyList<Rollout> all)
 {
@@ -18,7 +19,8 @@ internal sealed class RolloutSuccession(IReadOnlyList<Rollout> all)
     public bool HasEnded(int rollout, int node, SimTime now) => Enumerable.Range(0, all.Count)
         .Any(later => begins[later] <= now && Replaces(later, rollout) && all[later].Nodes.Contains(node));
 
-    /// <summary>The nodes of a rollout that a replaced rollout has restarted and this one has not, each with its latest restart.</summary>
+    /// <summary>The nodes of a rollout that a replaced rollout has restarted and this one has not, each with its latest
+    /// restart.</summary>
     public IEnumerable<(int Node, SimTime At)> InheritedBy(int rollout) =>
         from restart in restarts
         where Replaces(rollout, restart.Rollout) && all[rollout].Nodes.Contains(restart.Node)

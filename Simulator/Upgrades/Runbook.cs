@@ -1,7 +1,8 @@
 namespace FlowSim.Upgrades;
 
 /// <summary>A recovery in which operators diagnose each incident, repair its cause and finish the upgrade.</summary>
-/// <remarks>The upgrade leads from the run's first image to a single new release. All times are assumptions. <see cref="RunbookRun"/> carries the runbook out.</remarks>
+/// <remarks>The upgrade leads from the run's first image to a single new release. All times are assumptions.
+/// <see cref="RunbookRun"/> carries the runbook out.</remarks>
 /// <param name="Release">The release's image index.</param>
 internal sealed record Runbook(int Release)
 {
@@ -11,7 +12,8 @@ internal sealed record Runbook(int Release)
     /// <summary>The index of the image that fixes the release's bugs; null if none is needed.</summary>
     public int? Fix { get; init; }
 
-    /// <summary>The index of the image that fixes the first image's bugs but keeps its execution rules; null for none.</summary>
+    /// <summary>The index of the image that fixes the first image's bugs but keeps its execution rules; null for
+    /// none.</summary>
     internal int? PreviousFix { get; init; }
 
     /// <summary>How long sealing stalls before the alert, and how long a diagnosis takes.</summary>
@@ -24,7 +26,8 @@ internal sealed record Runbook(int Release)
     /// <summary>Time from the decision to spork until the new root.</summary>
     public SimDuration SporkAfter { get; init; } = SporkPlan.DefaultPreparation;
 
-    /// <summary>Whether operators first try <see cref="RunbookStep.EmergencySeal"/> when verifiers refuse to approve. They diagnose that cause only if no execution node ran a wrong version and no fork was found.</summary>
+    /// <summary>Whether operators first try <see cref="RunbookStep.EmergencySeal"/> when verifiers refuse to approve.
+    /// They diagnose that cause only if no execution node ran a wrong version and no fork was found.</summary>
     internal bool TriesEmergencySealing { get; init; }
 
     /// <summary>The recovery steps for an incident cause, in order. Simulated operators take them, and runbooks print

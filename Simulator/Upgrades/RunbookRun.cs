@@ -1,6 +1,8 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Executes the runbook, one incident at a time, and extends the run until the network has recovered. An alert opens an incident, a diagnosis selects its steps, and each poll begins the next step once the last is over. After the last step, the incident closes and paused rollouts resume.</summary>
+/// <summary>Executes the runbook, one incident at a time, and extends the run until the network has recovered. An alert
+/// opens an incident, a diagnosis selects its steps, and each poll begins the next step once the last is over. After
+/// the last step, the incident closes and paused rollouts resume.</summary>
 internal sealed class RunbookRun
 {
     /// <summary>How long a run continues after the last problem: enough for one state check of the execution nodes
@@ -32,7 +34,8 @@ internal sealed class RunbookRun
     /// <summary>When operators last saw a new seal.</summary>
     private SimTime sealedAt;
 
-    /// <summary>Whether the network was down (a long stall of sealing, or an execution fork) during the latest incident.</summary>
+    /// <summary>Whether the network was down (a long stall of sealing, or an execution fork) during the latest
+    /// incident.</summary>
     private bool wasDown;
 
     /// <summary>Whether an outage may have lost governance's transactions, so that they must be sent again.</summary>
@@ -138,7 +141,9 @@ internal sealed class RunbookRun
         if (isRecovering) Until = SimTime.Min(now + FollowUp, end + Runbook.LongestExtension);
     }
 
-    /// <summary>An incident pauses rollouts, unless the activation is compiled in. Under a height-coordinated upgrade or a spork, only a network outage pauses them. Pausing for one failed node would delay the verification nodes' restarts, which would itself halt sealing.</summary>
+    /// <summary>An incident pauses rollouts, unless the activation is compiled in. Under a height-coordinated upgrade
+    /// or a spork, only a network outage pauses them. Pausing for one failed node would delay the verification nodes'
+    /// restarts, which would itself halt sealing.</summary>
     private void PauseOrResumeRollouts(SimTime now, bool isStalled)
     {
         bool goesOn = !IsOpen || MustRollOut(now);
@@ -146,7 +151,8 @@ internal sealed class RunbookRun
         else if (goesOn && !isStalled) Resume(now);
     }
 
-    /// <summary>Whether no activation is left to wait for: it is sealed, was called off, or the upgrade has none.</summary>
+    /// <summary>Whether no activation is left to wait for: it is sealed, was called off, or the upgrade has
+    /// none.</summary>
     private bool IsInEffect => Plan.IsCalledOff || Plan.IsRolling || Plan.IsActive(context.Chain.Sealed);
 
     private bool IsUpgradeOver =>
@@ -167,7 +173,8 @@ internal sealed class RunbookRun
             : Runbook.StepsFor(found);
     }
 
-    /// <summary>Abandons a repair in turn for the steps of an outage. Operators are at work already, so this diagnosis takes no time.</summary>
+    /// <summary>Abandons a repair in turn for the steps of an outage. Operators are at work already, so this diagnosis
+    /// takes no time.</summary>
     private void Escalate(SimTime now)
     {
         repairs.EndTurns(now);
@@ -175,7 +182,8 @@ internal sealed class RunbookRun
         Diagnose(now, isAlerted: true);
     }
 
-    /// <summary>Decides after a diagnosis whether the outage is hopeless, so that the run need not be extended.</summary>
+    /// <summary>Decides after a diagnosis whether the outage is hopeless, so that the run need not be
+    /// extended.</summary>
     private void JudgeProspects(SimTime now)
     {
         int[] returning =

@@ -2,7 +2,8 @@ using FlowSim.Faults;
 
 namespace FlowSim.Upgrades;
 
-/// <summary>A plan to take selected nodes offline: either repeatedly at random, or once, so that they return just at the upgrade.</summary>
+/// <summary>A plan to take selected nodes offline: either repeatedly at random, or once, so that they return just at
+/// the upgrade.</summary>
 internal sealed record RestartPlan(NodeSet Nodes)
 {
     /// <summary>A node's mean time online between two restarts; null if it goes offline once, so that it returns at
@@ -28,7 +29,8 @@ internal sealed record RestartPlan(NodeSet Nodes)
 }
 
 /// <summary>Carries out a <see cref="RestartPlan"/>.</summary>
-/// <remarks>All draws are keyed by node and count, so they depend on neither the strategy nor the run's length. A plain restart is skipped if its node is already down, but an outage of a set length is not.</remarks>
+/// <remarks>All draws are keyed by node and count, so they depend on neither the strategy nor the run's length. A plain
+/// restart is skipped if its node is already down, but an outage of a set length is not.</remarks>
 /// <param name="blockTime">The target time between two blocks.</param>
 /// <param name="isUnaffected">Whether to skip a role's random restart at a given time.</param>
 internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context, SimDuration blockTime,

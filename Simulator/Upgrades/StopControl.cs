@@ -138,7 +138,8 @@ internal enum StopSource : byte
 internal readonly record struct StopBoundary(
     Height? BeforeHeight, bool Exits, StopSource Source, bool IsFixed = false, BlockId? LastBlock = null);
 
-/// <summary>Which roles besides execution stop at a version boundary, and how many blocks past it. Null means that a role's nodes do not stop.</summary>
+/// <summary>Which roles besides execution stop at a version boundary, and how many blocks past it. Null means that a
+/// role's nodes do not stop.</summary>
 internal sealed record RoleStops(
     StopRange? Collection = null, StopRange? Consensus = null, StopRange? Verification = null, StopRange? Access = null)
 {

@@ -2,7 +2,9 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Upgrades;
 
-/// <summary>An upgrade strategy: how nodes behave at an upcoming software change. Each strategy is a record below (or <see cref="CompiledTimeUpgrade"/>). A behaviour is a set of execution rules. A version beacon is a service event that lists version boundaries: heights from which nodes need a minimum software version.</summary>
+/// <summary>An upgrade strategy: how nodes behave at an upcoming software change. Each strategy is a record below (or
+/// <see cref="CompiledTimeUpgrade"/>). A behaviour is a set of execution rules. A version beacon is a service event
+/// that lists version boundaries: heights from which nodes need a minimum software version.</summary>
 /// <remarks>An image's supported protocol state versions are a property of the image, and apply under every
 /// strategy.</remarks>
 internal abstract record Strategy

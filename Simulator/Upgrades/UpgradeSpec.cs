@@ -38,7 +38,8 @@ internal sealed record UpgradeSpec
     /// <summary>The runbook that operators follow instead of scripted responses; null for none.</summary>
     public Runbook? Runbook { get; init; }
 
-    /// <summary>The procedure by which execution waits at the boundary until the old blocks are sealed and the verifiers upgraded; null for none.</summary>
+    /// <summary>The procedure by which execution waits at the boundary until the old blocks are sealed and the
+    /// verifiers upgraded; null for none.</summary>
     internal Drain? Drain { get; init; }
 
     /// <summary>The users' procedures that carry out rollouts.</summary>
@@ -71,7 +72,8 @@ internal sealed record UpgradeSpec
     /// blocks have the same affected chunks.</summary>
     public bool DrawsChunksByHeight { get; init; }
 
-    /// <summary>In a run with compressed time, the blocks in which verifiers meet changed chunks at the real rate; null for none.</summary>
+    /// <summary>In a run with compressed time, the blocks in which verifiers meet changed chunks at the real rate; null
+    /// for none.</summary>
     internal RealTimeHeights? RealTime { get; init; }
 
     /// <summary>Whether the run's critical chunks are counted. Only observers read it.</summary>

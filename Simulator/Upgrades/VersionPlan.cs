@@ -15,7 +15,9 @@ internal enum ImageKind : byte
     Fix,
 }
 
-/// <summary>Which version operators who follow the runbook are told to run on which block. The activation is the block from which the release's rules apply. Operators may withdraw a faulty release until its fix, or call the upgrade off.</summary>
+/// <summary>Which version operators who follow the runbook are told to run on which block. The activation is the block
+/// from which the release's rules apply. Operators may withdraw a faulty release until its fix, or call the upgrade
+/// off.</summary>
 /// <remarks>The plan follows from the announcement and the operators' decisions, never from an execution
 /// result.</remarks>
 internal sealed class VersionPlan
@@ -146,7 +148,8 @@ internal sealed class VersionPlan
         return Current(keepsPrevious ? 0 : runbook.Release, now);
     }
 
-    /// <summary>The image that operators actually install instead of the given one: its fix, once that is out.</summary>
+    /// <summary>The image that operators actually install instead of the given one: its fix, once that is
+    /// out.</summary>
     public int Current(int image, SimTime now)
     {
         bool isFixOut = now >= FixAt;

@@ -8,7 +8,8 @@ internal abstract record Wave(SimDuration Soak)
     /// <summary>How much the wave adds to each role's cumulative target share, per million.</summary>
     public virtual long RaisePerMillion => 0;
 
-    /// <summary>The wave's end index (exclusive) in a role's ordered list of nodes or operators. The wave begins at <see cref="WaveProgress.Next"/>.</summary>
+    /// <summary>The wave's end index (exclusive) in a role's ordered list of nodes or operators. The wave begins at
+    /// <see cref="WaveProgress.Next"/>.</summary>
     public abstract int Until(WaveProgress at);
 
     /// <summary>A fixed number of nodes, or operators, per role.</summary>

@@ -2,7 +2,9 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Verification;
 
-/// <summary>The certified but unfinalized blocks of a verifier that begins to verify a result once its block is certified, without waiting for finalization. On each fork, the first block that includes a result determines who verifies its chunks.</summary>
+/// <summary>The certified but unfinalized blocks of a verifier that begins to verify a result once its block is
+/// certified, without waiting for finalization. On each fork, the first block that includes a result determines who
+/// verifies its chunks.</summary>
 /// <param name="disk">Provides the unfinalized blocks from before a restart, which new blocks may extend.</param>
 internal sealed class CertifiedBlocks(Disk disk)
 {

@@ -65,7 +65,8 @@ internal sealed class ChunkRequester
         ResultRecord? file = files.Find(job.Result.Id);
         foreach (NodeId executor in roster.NodesOf(Role.Execution).Items())
         {
-            // flow-go asks any node that is listed at the executed block, whatever its status (engine/verification/fetcher, requestChunkDataPack).
+            // flow-go asks any node that is listed at the executed block, whatever its status
+            // (engine/verification/fetcher, requestChunkDataPack).
             if (!Roster.IsListed(executor, job.Result.State)) continue;
             if (file?.IsSignedBy(executor) == true) targets.Add(executor);
             else if (!files.Contradicts(executor, job.Result)) others.Add(executor);

@@ -5,9 +5,15 @@ namespace FlowSim.Verification;
 
 /// <summary>A verification node's stop control: the height from which it no longer verifies chunks.</summary>
 /// <remarks>
-/// <para>With a stop-height flag, the process exits when a chunk of exactly that height is assigned, but only if it has processed the block of that height itself: it keeps that block's ID in memory (verification/assigner/engine.go). Until then it silently skips the chunks from that height on (verification/fetcher/engine.go).</para>
-/// <para>With version beacons, which flow-go's verifiers do not read, it defers chunks at or above the boundary, and exits once the lower ones are done. It even waits for the execution nodes with their data to return, as the next image would report faults on those chunks and halt sealing.</para>
-/// <para>Under a maximum version, each chunk is checked against its block's range instead. A node that is too new for a chunk exits at once: skipping the chunk could stall sealing permanently, and newer chunks could keep the node busy indefinitely.</para>
+/// <para>With a stop-height flag, the process exits when a chunk of exactly that height is assigned, but only if it has
+/// processed the block of that height itself: it keeps that block's ID in memory (verification/assigner/engine.go).
+/// Until then it silently skips the chunks from that height on (verification/fetcher/engine.go).</para>
+/// <para>With version beacons, which flow-go's verifiers do not read, it defers chunks at or above the boundary, and
+/// exits once the lower ones are done. It even waits for the execution nodes with their data to return, as the next
+/// image would report faults on those chunks and halt sealing.</para>
+/// <para>Under a maximum version, each chunk is checked against its block's range instead. A node that is too new for a
+/// chunk exits at once: skipping the chunk could stall sealing permanently, and newer chunks could keep the node busy
+/// indefinitely.</para>
 /// </remarks>
 /// <param name="flag">The stop height that a flag sets; null without one.</param>
 /// <param name="processed">The height of the last finalized block whose chunks earlier processes have assigned.</param>
@@ -50,7 +56,8 @@ internal sealed class ChunkStop(Height? flag, Height processed, StopControl? fir
     public bool Admits(Height height) =>
         start.Ranges is { } ranges ? ranges.Refusal(height) is null : !(height >= Boundary);
 
-    /// <summary>Whether the process exits as soon as it leaves a chunk for the next image, without finishing its queue.</summary>
+    /// <summary>Whether the process exits as soon as it leaves a chunk for the next image, without finishing its
+    /// queue.</summary>
     public bool IsAtOnce => flag is not null || lowest is { IsTooNew: true };
 
     public SealedBeacon? Highest(Height height) => beacons.Highest(height);

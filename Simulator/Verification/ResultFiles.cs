@@ -1,6 +1,7 @@
 namespace FlowSim.Verification;
 
-/// <summary>The results that a verification node has found in blocks, down to the sealed height. A record is early while only certified blocks, and no finalized one, include its result.</summary>
+/// <summary>The results that a verification node has found in blocks, down to the sealed height. A record is early
+/// while only certified blocks, and no finalized one, include its result.</summary>
 internal sealed class ResultFiles
 {
     private readonly HeightQueue<ExecutionResult> byHeight = new();

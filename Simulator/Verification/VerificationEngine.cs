@@ -7,8 +7,9 @@ namespace FlowSim.Verification;
 /// <summary>A verification node: re-executes its assigned chunks of finalized results, and approves those that match.
 /// </summary>
 /// <remarks>
-/// flow-go engine/verification. A chunk is assigned, queued, given to a worker, fetched from an execution node, re-executed and judged. Each chunk is verified independently, from its claimed start state. On a chunk fault
-/// the node sends nothing, and never rechecks the chunk. It ignores pushed receipts and takes results from finalized
+/// flow-go engine/verification. A chunk is assigned, queued, given to a worker, fetched from an execution node,
+/// re-executed and judged. Each chunk is verified independently, from its claimed start state. On a chunk fault the
+/// node sends nothing, and never rechecks the chunk. It ignores pushed receipts and takes results from finalized
 /// blocks. With <c>StartsWhenCertified</c>, it also follows the assignment of each certified fork. Finalization then
 /// adds the chunks that are still missing, so the setting may change at any restart.
 /// </remarks>

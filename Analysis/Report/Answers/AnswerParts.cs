@@ -5,7 +5,8 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Errors">Why the answer must not be used.</param>
 /// <param name="Answer">The lines of the section Answer.</param>
 /// <param name="Results">The table Results; null without values, or if the scenario asks only what happened.</param>
-/// <param name="Problems">The table "What happened". With nothing to list, it has only a caption; without runs, it is null.</param>
+/// <param name="Problems">The table "What happened". With nothing to list, it has only a caption; without runs, it is
+/// null.</param>
 /// <param name="Next">What to change or run next.</param>
 internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors, IReadOnlyList<string> Answer,
     KeyTable? Results, KeyTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next)
@@ -33,7 +34,8 @@ internal sealed record AnswerDetails(IReadOnlyList<string> Sentences, IReadOnlyL
     /// <summary>The caption of the blocks, which names their baseline; null without blocks.</summary>
     public string? Caption { get; init; }
 
-    /// <summary>These details without the descriptions of sets that an answer printed before them already has.</summary>
+    /// <summary>These details without the descriptions of sets that an answer printed before them already
+    /// has.</summary>
     public AnswerDetails After(AnswerParts answer) =>
         this with { Notes = [.. Notes.Except(answer.Sets.Select(set => set.InOneText))] };
 }

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Builds the section Bounds of an answer. Each expectation or limit has a row for each verdict that some set has, the worst verdict first.</summary>
+/// <summary>Builds the section Bounds of an answer. Each expectation or limit has a row for each verdict that some set
+/// has, the worst verdict first.</summary>
 internal static class BoundLines
 {
     /// <param name="result">The result, with the labels of its arms.</param>

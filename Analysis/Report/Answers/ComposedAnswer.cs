@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A result's summary in words and tables, as <see cref="ResultText"/> builds it. Every report format prints from it.</summary>
+/// <summary>A result's summary in words and tables, as <see cref="ResultText"/> builds it. Every report format prints
+/// from it.</summary>
 public sealed record ComposedAnswer
 {
     private static readonly Section[] OfAnswer = [Section.Verdict, Section.Evidence, Section.Outcomes, Section.Reasons];

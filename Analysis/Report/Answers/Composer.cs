@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Arranges a <see cref="ComposedAnswer"/> into the parts that every format prints, and into those of <c>--details</c>.</summary>
+/// <summary>Arranges a <see cref="ComposedAnswer"/> into the parts that every format prints, and into those of
+/// <c>--details</c>.</summary>
 internal static class Composer
 {
     public static AnswerParts PartsOf(ComposedAnswer answer)
@@ -46,7 +47,8 @@ internal static class Composer
     /// <summary>The result behind an answer, or an empty one if it has none.</summary>
     private static ScenarioResult SourceOf(ComposedAnswer answer) => answer.Source ?? FindingCatalogue.Frame([]);
 
-    /// <summary>Whether the answer has the table Results: for a verdict, or for a single run's timeline. Otherwise only the details have the values.</summary>
+    /// <summary>Whether the answer has the table Results: for a verdict, or for a single run's timeline. Otherwise only
+    /// the details have the values.</summary>
     private static bool HasResults(ComposedAnswer answer, ScenarioResult result) =>
         result.AsksVerdict || answer.Context.Story is not null;
 }

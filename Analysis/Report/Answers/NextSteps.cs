@@ -64,7 +64,8 @@ internal static class NextSteps
             $"{context.Executable} {verb} {context.File} --scenario {Quote.Argument(scenario)}{more}{context.Options}";
     }
 
-    /// <summary>The forecast that needs the most seeds, of a result and of each level of its sweep of the environment; null if there is none.</summary>
+    /// <summary>The forecast that needs the most seeds, of a result and of each level of its sweep of the environment;
+    /// null if there is none.</summary>
     private static (Contrast Reported, int? Seeds)? LargestForecast(ScenarioResult result)
     {
         bool decidesByLevel =
@@ -74,7 +75,8 @@ internal static class NextSteps
             .MaxBy(entry => entry!.Value.Seeds ?? 0);
     }
 
-    /// <summary>Whether the leader's largest gain holds only for most runs, just because the seeds are too few for a verdict on means.</summary>
+    /// <summary>Whether the leader's largest gain holds only for most runs, just because the seeds are too few for a
+    /// verdict on means.</summary>
     private static bool NeedsSeedsForMeans(ScenarioResult result) =>
         result is { HasOnlySets: true, IsArmStudy: false, Decision.Gains: [var gain, ..] }
         && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
@@ -118,7 +120,8 @@ internal static class NextSteps
             : Invariant($"a verdict would take over {SeedsNeeded.Max}");
     }
 
-    /// <summary>The metric to suggest for <c>decides</c>. Under a temporary disturbance a latency becomes that of its worst window: the plain one would rank plans by the time after them, in which they are alike.</summary>
+    /// <summary>The metric to suggest for <c>decides</c>. Under a temporary disturbance a latency becomes that of its
+    /// worst window: the plain one would rank plans by the time after them, in which they are alike.</summary>
     private static string ChooseDeciding(ScenarioResult result, string metric) =>
         PeriodMetrics.IsLatency(metric) && SamplePeriods.All(result).Any(sample => sample.HasDuring)
             ? PeriodMetrics.In(metric, Period.Worst).Name

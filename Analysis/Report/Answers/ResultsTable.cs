@@ -4,7 +4,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Builds the table Results of an answer: the values that the scenario asks about, or the timeline of its one run.</summary>
+/// <summary>Builds the table Results of an answer: the values that the scenario asks about, or the timeline of its one
+/// run.</summary>
 internal static class ResultsTable
 {
     /// <summary>The table of any kind of result; null if it has no values.</summary>

@@ -10,7 +10,8 @@ internal static class TopicCatalogue
 {
     /// <summary>What all topics say. Within each section, they keep the order of this list.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
-    /// <param name="marked">The result with a mark on the name of each set that flow-go lacks. A verdict uses these names, as it may be quoted alone.</param>
+    /// <param name="marked">The result with a mark on the name of each set that flow-go lacks. A verdict uses these
+    /// names, as it may be quoted alone.</param>
     public static AnswerContent Collect(ScenarioResult result, ScenarioResult marked, FindingGroup[] findings)
     {
         bool isEstimatedWithoutRuns = result is { PlannedRuns: 0, Sensitivity.Inputs: not null };
@@ -62,7 +63,8 @@ internal static class TopicCatalogue
         _ => new AnswerContent { Tables = [ResultBlocks.Details(result)] } + JudgeSets(result, marked),
     };
 
-    /// <summary>The verdict on a result's sets; null if the file asks for none, or the sets cannot be compared.</summary>
+    /// <summary>The verdict on a result's sets; null if the file asks for none, or the sets cannot be
+    /// compared.</summary>
     private static AnswerContent? JudgeSets(ScenarioResult result, ScenarioResult marked) => result switch
     {
         { Curve: { } curve } => new CurveText(result).Describe(curve),

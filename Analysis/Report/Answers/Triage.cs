@@ -3,11 +3,14 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>How much attention a scenario's result needs. The overview of a file, in the terminal and the HTML report, lists the most worrying scenarios first.</summary>
-/// <param name="Findings">The kinds of concern that the scenario's findings and symptoms raise, most severe first.</param>
+/// <summary>How much attention a scenario's result needs. The overview of a file, in the terminal and the HTML report,
+/// lists the most worrying scenarios first.</summary>
+/// <param name="Findings">The kinds of concern that the scenario's findings and symptoms raise, most severe
+/// first.</param>
 internal sealed record Triage(IReadOnlyList<Concern> Findings)
 {
-    /// <summary>The ascending sort key for scenarios: by failure, by worst symptom, then by other concerns. Each criterion has its own range of bits.</summary>
+    /// <summary>The ascending sort key for scenarios: by failure, by worst symptom, then by other concerns. Each
+    /// criterion has its own range of bits.</summary>
     public int Rank
     {
         get
@@ -54,7 +57,8 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
 
     private static Concern ConcernOf(FindingGroup finding) => finding.Fails ? Concern.Failure : finding.Rule.Concern;
 
-    /// <summary>Whether the scenario did not set out to cause a symptom. A condition provokes any symptom, and an upgrade provokes halts, incorrect seals and stuck nodes.</summary>
+    /// <summary>Whether the scenario did not set out to cause a symptom. A condition provokes any symptom, and an
+    /// upgrade provokes halts, incorrect seals and stuck nodes.</summary>
     private static bool IsUnprovoked(ScopedSymptom scopedSymptom) => scopedSymptom.Scope.Condition is null
         && scopedSymptom.Symptom.Kind is not (SymptomKind.Halt or SymptomKind.IncorrectSeal or SymptomKind.StuckNodes);
 }

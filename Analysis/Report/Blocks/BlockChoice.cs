@@ -9,8 +9,11 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Metric">The metric's name, with its period if it has one.</param>
 internal sealed record BlockSubject(string Metric, string Condition);
 
-/// <summary>Chooses which metrics, periods and conditions get a table (a block) in Results and in the details, and in which order.</summary>
-/// <remarks>In disturbed runs a latency has a metric for each period, such as during the disturbance and after the recovery. Each method named <c>In…</c> gives the metric names that show a latency in some of those periods.</remarks>
+/// <summary>Chooses which metrics, periods and conditions get a table (a block) in Results and in the details, and in
+/// which order.</summary>
+/// <remarks>In disturbed runs a latency has a metric for each period, such as during the disturbance and after the
+/// recovery. Each method named <c>In…</c> gives the metric names that show a latency in some of those
+/// periods.</remarks>
 internal sealed class BlockChoice(ScenarioResult result)
 {
     private readonly string[] requested = ReportedMetrics.ForQuestion(result);
@@ -20,7 +23,8 @@ internal sealed class BlockChoice(ScenarioResult result)
 
     private string[] Causes => field ??= ReportedMetrics.Causes(result, requested);
 
-    /// <summary>The blocks of Results: the metrics that rank the sets, then those of the disturbance and its recovery, the missed bounds, and the metrics that explain a latency.</summary>
+    /// <summary>The blocks of Results: the metrics that rank the sets, then those of the disturbance and its recovery,
+    /// the missed bounds, and the metrics that explain a latency.</summary>
     public BlockSubject[] OfResults()
     {
         IEnumerable<BlockSubject> all =
@@ -52,7 +56,8 @@ internal sealed class BlockChoice(ScenarioResult result)
         return WithoutRepeats(all);
     }
 
-    /// <summary>The first few whole-run metrics in the base case, which the result sorts by their differences; none for an upgrade study.</summary>
+    /// <summary>The first few whole-run metrics in the base case, which the result sorts by their differences; none for
+    /// an upgrade study.</summary>
     public IEnumerable<BlockSubject> Headlines()
     {
         if (result.IsArmStudy) return [];
@@ -63,7 +68,8 @@ internal sealed class BlockChoice(ScenarioResult result)
     private BlockSubject[] WithoutRepeats(IEnumerable<BlockSubject> all) =>
         [.. all.DistinctBy(subject => (ExposureValues.ForDisplay(result, subject.Metric), subject.Condition))];
 
-    /// <summary>A subject for each metric, condition and period. A metric that is weighted over the conditions appears only under the first.</summary>
+    /// <summary>A subject for each metric, condition and period. A metric that is weighted over the conditions appears
+    /// only under the first.</summary>
     private IEnumerable<BlockSubject> Expand(string[] metrics, Func<string, string, string[]> inPeriods) =>
         from metric in metrics
         from condition in MetricFormatter.IsWeighted(result, metric) ? result.Conditions.Take(1) : result.Conditions
@@ -93,7 +99,8 @@ internal sealed class BlockChoice(ScenarioResult result)
         return [.. periods, .. InWholeRun(metric, condition)];
     }
 
-    /// <summary>A latency during the disturbance. If runs end in their recovery from a lasting fault, that period is added, as only it shows what the fault did.</summary>
+    /// <summary>A latency during the disturbance. If runs end in their recovery from a lasting fault, that period is
+    /// added, as only it shows what the fault did.</summary>
     private string[] InDisturbance(string metric, string condition)
     {
         if (!IsShownByPeriod(metric, condition)) return [];

@@ -29,7 +29,8 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
         return [.. notes.OfType<string>()];
     }
 
-    /// <summary>One note: a fact of each row that has a value, or one fact if all rows share it. Null if no row has the fact. The methods below each give one kind of fact.</summary>
+    /// <summary>One note: a fact of each row that has a value, or one fact if all rows share it. Null if no row has the
+    /// fact. The methods below each give one kind of fact.</summary>
     private string? Note(string label, Func<EstimateKey, string?> factOf)
     {
         var facts = rows.Where(row => row.Bar is not null).Select(row => (Row: row, Text: factOf(row.Key!)))
@@ -45,7 +46,8 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
     private string? CalculatedRisk(EstimateKey key) =>
         RateMetrics.Find(key.Metric) is { } rate ? cells.CalculatedRisk(rate, key.Set, key.Condition)?.Text : null;
 
-    /// <summary>A lone arm's value for each kind of exposed start. With several arms, the details have a table of these.</summary>
+    /// <summary>A lone arm's value for each kind of exposed start. With several arms, the details have a table of
+    /// these.</summary>
     private string? ByKind(EstimateKey key)
     {
         if (result.Divergence?.Arms is not [var only] || !ReportedMetrics.CountsExposure(result)) return null;

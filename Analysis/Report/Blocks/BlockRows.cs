@@ -87,7 +87,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         return isUnreached ? (NotReached, null) : null;
     }
 
-    /// <summary>A row's value; null if it is unmeasured. Diverged nodes of other roles than execution, and exposed starts, come from the divergence result.</summary>
+    /// <summary>A row's value; null if it is unmeasured. Diverged nodes of other roles than execution, and exposed
+    /// starts, come from the divergence result.</summary>
     private KeyCell? CellOf(EstimateKey key)
     {
         if (PrintedRates.ArmOf(result, key.Set, key.Condition) is not { } arm)
@@ -183,7 +184,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         return value.Ends(unit, value.Low < 0 ? " to " : "-")?.Text ?? "";
     }
 
-    /// <summary>The bar that draws a value; null if it has no finite size. So a row with a bar has a usable value.</summary>
+    /// <summary>The bar that draws a value; null if it has no finite size. So a row with a bar has a usable
+    /// value.</summary>
     private static ValueBar? Bar(KeyCell cell)
     {
         if (cell.Value is not { IsUnknown: false, Never: null } value || !double.IsFinite(value.Value))

@@ -17,12 +17,14 @@ internal sealed class BlockSets(ScenarioResult result)
 
     public string? SweptKey => ShowsValues ? result.Sweep?.Key : null;
 
-    /// <summary>All sets, in the order of the result's estimates. In a sweep of the environment, the sets of each level follow each other.</summary>
+    /// <summary>All sets, in the order of the result's estimates. In a sweep of the environment, the sets of each level
+    /// follow each other.</summary>
     public string[] All => field ??= result.Curve is null
         ? [.. result.Estimates.Select(estimate => estimate.Set).Intersect(result.Sets).Union(result.Sets)]
         : [.. result.Sets.GroupBy(set => SweepCurve.PlaceOf(result.LevelsOf(set))).SelectMany(same => same)];
 
-    /// <summary>The end of a title that says what the levels in the labels stand for, such as <c>, by offline share</c>; empty without levels.</summary>
+    /// <summary>The end of a title that says what the levels in the labels stand for, such as <c>, by offline
+    /// share</c>; empty without levels.</summary>
     public string Axis
     {
         get
@@ -33,7 +35,8 @@ internal sealed class BlockSets(ScenarioResult result)
         }
     }
 
-    /// <summary>The sets that Results shows: the baseline and other references, and the best of the ranking. For a search, the current set, the chosen ones and those with symptoms.</summary>
+    /// <summary>The sets that Results shows: the baseline and other references, and the best of the ranking. For a
+    /// search, the current set, the chosen ones and those with symptoms.</summary>
     public string[] Leading()
     {
         if (result.Tune is { } tune)

@@ -34,7 +34,8 @@ internal static class KeyLegend
         return Describe(string.Join('\n', [cells, marks, .. around])).Concat(words);
     }
 
-    /// <summary>A table with its legend before its own notes. The legend replaces the note on censored values.</summary>
+    /// <summary>A table with its legend before its own notes. The legend replaces the note on censored
+    /// values.</summary>
     public static KeyTable? AddedTo(KeyTable? table)
     {
         if (table is null) return null;

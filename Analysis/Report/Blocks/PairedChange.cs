@@ -36,7 +36,8 @@ internal static class PairedChange
         };
     }
 
-    /// <summary>Whether the paired change is so far from the difference of the two medians that it would look like an error beside them.</summary>
+    /// <summary>Whether the paired change is so far from the difference of the two medians that it would look like an
+    /// error beside them.</summary>
     public static bool DiffersFromMedians(Contrast change)
     {
         if (change.Difference is not { Statistic: Statistic.Median } paired) return false;
@@ -44,7 +45,8 @@ internal static class PairedChange
         return Math.Abs(estimate.Value - baseline.Value - paired.Value) > NoticeableGap * baseline.Value;
     }
 
-    /// <summary>The equivalence margin of a block's changes, in their unit; empty for none. It is a range if the margins differ, as between the levels of a sweep.</summary>
+    /// <summary>The equivalence margin of a block's changes, in their unit; empty for none. It is a range if the
+    /// margins differ, as between the levels of a sweep.</summary>
     public static string Margin(Contrast[] changes, bool isInPercent)
     {
         double[] sizes = [.. changes

@@ -9,7 +9,8 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Builds the Results section and the details, for every output format. A block is a small table of one
 /// metric, with a row per set or condition. All blocks have the same columns, whatever the study.</summary>
-/// <remarks><see cref="BlockChoice"/> picks the metrics, <see cref="BlockSets"/> the sets and <see cref="BlockRows"/> fills the rows. This class puts them together, with titles, a caption and notes.</remarks>
+/// <remarks><see cref="BlockChoice"/> picks the metrics, <see cref="BlockSets"/> the sets and <see cref="BlockRows"/>
+/// fills the rows. This class puts them together, with titles, a caption and notes.</remarks>
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
 {
@@ -47,12 +48,14 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         };
     }
 
-    /// <summary>Whether a row's change differs so much from its value minus the baseline's that it needs a note.</summary>
+    /// <summary>Whether a row's change differs so much from its value minus the baseline's that it needs a
+    /// note.</summary>
     private bool HasSurprisingChange(BlockRow row) => row is { Change: not "", Key: { } key }
         && result.Find(key.Metric, key.Set, key.Condition)?.VersusBaseline is { } change
         && PairedChange.DiffersFromMedians(change);
 
-    /// <summary>Heads counts, shares and means alike as "value" if there are several kinds. Their intervals have the same level, so the blocks can then share one header.</summary>
+    /// <summary>Heads counts, shares and means alike as "value" if there are several kinds. Their intervals have the
+    /// same level, so the blocks can then share one header.</summary>
     private static ResultBlock[] UnderOneHeading(ResultBlock[] blocks)
     {
         if (blocks.Where(block => block.Level is MeanLevel).DistinctBy(block => block.Statistic).Count() < 2)
@@ -191,7 +194,8 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
 
     private static string[] MetricsOf(ResultBlock[] blocks) => [.. blocks.Select(block => block.Rows[0].Key!.Metric)];
 
-    /// <summary>The warning under Results that a slower network can have a lower latency; null if it does not apply.</summary>
+    /// <summary>The warning under Results that a slower network can have a lower latency; null if it does not
+    /// apply.</summary>
     private static string? SlownessNote(ScenarioResult result)
     {
         if (result.Causes is [] || ReportedMetrics.AreLoweredBySlowness(result)) return null;

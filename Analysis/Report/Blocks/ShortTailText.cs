@@ -24,7 +24,8 @@ internal static class ShortTailText
         return $"The runs of {Strings.Capped(sets.Distinct(), "and")} are too short for a latency's high quantiles.";
     }
 
-    /// <summary>The simulated length that all runs need for their quantiles; null if they are long enough, or some stalled.</summary>
+    /// <summary>The simulated length that all runs need for their quantiles; null if they are long enough, or some
+    /// stalled.</summary>
     public static double? NeededSeconds(ScenarioResult result)
     {
         double?[] needs = [.. All(result).Select(tail => tail.NeededSeconds)];

@@ -18,7 +18,8 @@ internal sealed record EstimateRow(string Set, string Condition, string Metric, 
     /// <summary>The counts behind a share; null for other values.</summary>
     public RateResult? Count { get; init; }
 
-    /// <summary><c>min</c> or <c>max</c> if the value is the smallest or largest of the runs. It replaces the estimate's statistic.</summary>
+    /// <summary><c>min</c> or <c>max</c> if the value is the smallest or largest of the runs. It replaces the
+    /// estimate's statistic.</summary>
     public string? Extreme { get; init; }
 
     public (string Set, string Condition, string Metric) Key => (Set, Condition, Metric);
@@ -38,7 +39,8 @@ internal sealed record EstimateRow(string Set, string Condition, string Metric, 
     public static RateResult? AmongRuns(int events, int runs) =>
         runs == 0 ? null : RateResult.Of(Frequency.OfRuns(Enumerable.Range(0, runs).Select(run => run < events)));
 
-    /// <summary>A row for another value of the same metric, named <c>metric:name</c>, so that a script that selects the metric does not get it.</summary>
+    /// <summary>A row for another value of the same metric, named <c>metric:name</c>, so that a script that selects the
+    /// metric does not get it.</summary>
     public EstimateRow Part(string name, IntervalEstimate? estimate) =>
         this with { Metric = $"{Metric}:{name}", Estimate = estimate };
 

@@ -5,7 +5,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Builds the CSV columns of a sweep's factors, with numbers in base units.</summary>
 internal static class FactorColumns
 {
-    /// <summary>A column for each factor. If only some of its levels are numbers, a second column, ending in <c>-text</c>, has all levels as written.</summary>
+    /// <summary>A column for each factor. If only some of its levels are numbers, a second column, ending in
+    /// <c>-text</c>, has all levels as written.</summary>
     /// <param name="taken">The other headings. A factor that has the name of one gets the prefix <c>factor-</c>.
     /// </param>
     public static IEnumerable<Column<TRow>> List<TRow>(

@@ -5,7 +5,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Writes how the transactions' time to seal splits into the stages of the pipeline, with a row for each run and stage.</summary>
+/// <summary>Writes how the transactions' time to seal splits into the stages of the pipeline, with a row for each run
+/// and stage.</summary>
 internal static class LatencyStagesCsv
 {
     public const string Name = StageBudget.TableName, File = Name + ".csv";

@@ -7,7 +7,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The further rows of <see cref="EstimatesCsv"/>: the differences and other values beside each estimate, and the results of maps, grids, rare causes, sensitivity, robustness and orderings.</summary>
+/// <summary>The further rows of <see cref="EstimatesCsv"/>: the differences and other values beside each estimate, and
+/// the results of maps, grids, rare causes, sensitivity, robustness and orderings.</summary>
 internal sealed class StudyEstimateRows(ScenarioResult result)
 {
     private const string VsBaseline = "vs-baseline";

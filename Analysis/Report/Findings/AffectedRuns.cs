@@ -121,7 +121,8 @@ internal static class AffectedRuns
         }
     }
 
-    /// <summary>The blocker of each affected run whose record has causes; none if the finding has no blockers.</summary>
+    /// <summary>The blocker of each affected run whose record has causes; none if the finding has no
+    /// blockers.</summary>
     private static IEnumerable<(RunKey Run, Blocker Blocker)> Blockers(FindingRule rule, Occurrence occurrence)
     {
         if ((occurrence.CauseIn ?? rule.CauseIn) is not { } causeIn) return [];

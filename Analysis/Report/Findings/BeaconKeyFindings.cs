@@ -16,7 +16,8 @@ internal static class BeaconKeyFindings
     public static RichText Say(FindingText text) => text.InRuns("Consensus nodes had no beacon key",
         "with flow-go's default flags, they cannot restart in that epoch");
 
-    /// <summary>A clause on the commonest reason why nodes had no key, after a comma; null if the records have only the number of nodes.</summary>
+    /// <summary>A clause on the commonest reason why nodes had no key, after a comma; null if the records have only the
+    /// number of nodes.</summary>
     public static string? Reason(Occurrence[] occurrences)
     {
         KeyLack[] reasons = [.. occurrences.SelectMany(occurrence => occurrence.Runs)
@@ -45,7 +46,8 @@ internal static class BeaconKeyFindings
 
     private static bool IsIn(Measurement run) => ShareOf(run) > 0;
 
-    /// <summary>The share of consensus nodes without a key in a run's worst epoch. If that is not stored, it is the share over all the run's DKGs.</summary>
+    /// <summary>The share of consensus nodes without a key in a run's worst epoch. If that is not stored, it is the
+    /// share over all the run's DKGs.</summary>
     private static double ShareOf(Measurement run) => run.Lacks(NotStored.KeylessNodes)
         ? 1 - run[EpochMetrics.DkgShares.Name]!.Value
         : run.Health?.Keyless?.Share ?? 0;

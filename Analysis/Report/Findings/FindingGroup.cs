@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>All occurrences of one kind of finding in a result, such as the halts in every set and condition, with the sentence that every format prints for them.</summary>
+/// <summary>All occurrences of one kind of finding in a result, such as the halts in every set and condition, with the
+/// sentence that every format prints for them.</summary>
 /// <param name="Code">The finding's code; empty for free text from the caller.</param>
 /// <param name="Severity">Determines where the finding is printed.</param>
 /// <param name="Content">One plain sentence, or a few.</param>
@@ -25,7 +26,8 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
     /// <summary>Whether some of its runs had the problem only after an upgrade's observation window.</summary>
     public bool IsLate => Occurrences.Any(occurrence => occurrence.IsLate);
 
-    /// <summary>Whether the table "What happened" counts its runs by set. Otherwise its row there is just its sentence.</summary>
+    /// <summary>Whether the table "What happened" counts its runs by set. Otherwise its row there is just its
+    /// sentence.</summary>
     public bool CountsRuns => Occurrences.Count > 0 && Rule.Label is not null
         && Occurrences.All(occurrence => occurrence is { Scope.Set: not null, Evidence: { Runs: > 0, OfRuns: > 0 } });
 
@@ -52,7 +54,8 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
         .GroupBy(occurrence => occurrence.Scope)
         .Select(same => Of(Rule, [.. same], result, isShort: false).Line);
 
-    /// <summary>Whether the finding is only a note, as the Answer states it already, or it merely follows from a divergence.</summary>
+    /// <summary>Whether the finding is only a note, as the Answer states it already, or it merely follows from a
+    /// divergence.</summary>
     private static bool IsNote(Occurrence[] found) =>
         found.Any(occurrence => occurrence.IsInAnswer) || found.All(occurrence => occurrence.FollowsDivergence);
 

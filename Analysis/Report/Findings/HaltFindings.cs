@@ -8,7 +8,9 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects and words losses of liveness. A <em>halt</em> is a stall that counts as a failure, as the run or its observation window ended in it, or operators had to repair it. An <em>outage</em> is any other stall of a minute or more.</summary>
+/// <summary>Detects and words losses of liveness. A <em>halt</em> is a stall that counts as a failure, as the run or
+/// its observation window ended in it, or operators had to repair it. An <em>outage</em> is any other stall of a minute
+/// or more.</summary>
 internal static class HaltFindings
 {
     public const string FormatChange = "after a change of the message format";
@@ -25,7 +27,8 @@ internal static class HaltFindings
         Occurrence[] listed = ListedHalts(result);
         if (result.Runs == 0) return listed;
 
-        // Add the halts that only the runs' symptoms show: a result that was evaluated without its scenario lists no problems.
+        // Add the halts that only the runs' symptoms show: a result that was evaluated without its scenario lists no
+        // problems.
         return listed.Concat(
             from found in SymptomFindings.In(result, SymptomKind.Halt)
             where !listed.Any(candidate => Covers(result.AsSampled(candidate.Scope), found.Sample.Scope))
@@ -93,7 +96,8 @@ internal static class HaltFindings
         };
     }
 
-    /// <summary>The clause on permanent halts, such as <c>sealing halted</c>; null if some halt ended, or still may.</summary>
+    /// <summary>The clause on permanent halts, such as <c>sealing halted</c>; null if some halt ended, or still
+    /// may.</summary>
     public static RichText? Halted(Occurrence[] occurrences)
     {
         if (occurrences.Any(occurrence => Ending(occurrence) is not null)) return null;
@@ -161,7 +165,8 @@ internal static class HaltFindings
             isSeveral ? occurrence with { Detail = occurrence.Size!.Plainly } : occurrence)).ListPlaces()
             + (layer.Key.IsOpen ? ", until the run ended" : ", and then resumed"))) + ".";
 
-    /// <summary>The occurrence of an arm's halts of one kind, with parts for those within the observation window and after it.</summary>
+    /// <summary>The occurrence of an arm's halts of one kind, with parts for those within the observation window and
+    /// after it.</summary>
     private static Occurrence WithParts(ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery)
     {
         ILookup<bool, RunHalt> isLate = halts.ToLookup(halt => !halt.IsInWindow);
@@ -213,7 +218,8 @@ internal static class HaltFindings
         return RecoveryText.Outages(recovery) ?? RepairedLength(halts.Select(halt => halt.Stall!.Run));
     }
 
-    /// <summary>A clause on the stalls that count as halts only because the window closed during them, and that later ended; null for none.</summary>
+    /// <summary>A clause on the stalls that count as halts only because the window closed during them, and that later
+    /// ended; null for none.</summary>
     private static RichText? EndedByItself(RunHalt[] halts)
     {
         CensoredValue[] lengths = [.. halts.Select(halt => halt.Stall).OfType<RunStall>()

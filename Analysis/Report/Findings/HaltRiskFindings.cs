@@ -5,7 +5,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Warns about halt risks that are estimated from critical chunks: where the method does not apply, so that halted runs are counted directly, and where that count contradicts the estimate.</summary>
+/// <summary>Warns about halt risks that are estimated from critical chunks: where the method does not apply, so that
+/// halted runs are counted directly, and where that count contradicts the estimate.</summary>
 internal static class HaltRiskFindings
 {
     /// <summary>The false-alarm rate of a whole study.</summary>

@@ -6,7 +6,8 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects and words two harms of a network that keeps finalizing and sealing blocks: collection stalls, or the epoch runs off schedule.</summary>
+/// <summary>Detects and words two harms of a network that keeps finalizing and sealing blocks: collection stalls, or
+/// the epoch runs off schedule.</summary>
 internal static class HarmFindings
 {
     /// <summary>Two sizes count as different if their ratio exceeds this.</summary>
@@ -38,7 +39,8 @@ internal static class HarmFindings
         + (occurrences.All(occurrence => occurrence.IsOpen)
             ? " (still at the end of a run)" : "");
 
-    /// <summary>Says how far the epoch was off: by the error when the runs ended, or else at the epoch's end, or else by the drift rate.</summary>
+    /// <summary>Says how far the epoch was off: by the error when the runs ended, or else at the epoch's end, or else
+    /// by the drift rate.</summary>
     public static RichText RanOffSchedule(Occurrence[] occurrences)
     {
         string side = ProblemLabels.Causes(occurrences, occurrence => occurrence.Evidence.Cause!);

@@ -3,7 +3,9 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Splits a finding into the runs that had the problem within an upgrade's observation window (the counted period), and those that had it only later. The first count then agrees with the problem's metric, which covers only the window. result.json keeps the count over whole runs.</summary>
+/// <summary>Splits a finding into the runs that had the problem within an upgrade's observation window (the counted
+/// period), and those that had it only later. The first count then agrees with the problem's metric, which covers only
+/// the window. result.json keeps the count over whole runs.</summary>
 internal static class LateFindings
 {
     /// <summary>A finding within the counted period, and then after it. A part without runs is left out.</summary>
@@ -33,7 +35,8 @@ internal static class LateFindings
         return countsByWindow ? metric : null;
     }
 
-    /// <summary>Splits an occurrence by the window's metric: an affected run in which that is 0 had the problem later.</summary>
+    /// <summary>Splits an occurrence by the window's metric: an affected run in which that is 0 had the problem
+    /// later.</summary>
     private static IEnumerable<Occurrence> ByMetric(Occurrence whole, string metric)
     {
         ILookup<bool, Measurement> isLate = whole.Runs.ToLookup(run => run[metric] == 0);

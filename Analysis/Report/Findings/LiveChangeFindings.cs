@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects and words the finding on live changes (<c>set-config</c> on running nodes) that some nodes missed, refused, or lost in a restart.</summary>
+/// <summary>Detects and words the finding on live changes (<c>set-config</c> on running nodes) that some nodes missed,
+/// refused, or lost in a restart.</summary>
 internal static class LiveChangeFindings
 {
     public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>

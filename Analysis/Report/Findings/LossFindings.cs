@@ -14,12 +14,14 @@ internal static class LossFindings
     public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
         result.Samples.Where(sample => sample.Runs.Any(LossText.HasLoss)).Select(InSample);
 
-    /// <summary>Whether a run's lack of losses is evidence. It is not under time compression, which shortens the pauses in which transactions expire, nor in a stall that outlasts the run, as their fate is still open.</summary>
+    /// <summary>Whether a run's lack of losses is evidence. It is not under time compression, which shortens the pauses
+    /// in which transactions expire, nor in a stall that outlasts the run, as their fate is still open.</summary>
     public static bool WouldShow(Measurement run) => run is { Health.Fates.Submitted: > 0, Clock: null }
         && !RunStalls.Outages(run).Any(stall => stall.IsOpen)
         && run.Find(LossMetrics.Lost.Name) is not { Censoring: CensoringKind.AtLeast };
 
-    /// <summary>Whether each run's unsealed transactions are nearly all refused or lost, and hardly any were sealed late. This finding then covers the one on unsealed transactions.</summary>
+    /// <summary>Whether each run's unsealed transactions are nearly all refused or lost, and hardly any were sealed
+    /// late. This finding then covers the one on unsealed transactions.</summary>
     public static bool HasNoLateSeals(Occurrence occurrence) => occurrence.Runs.All(run =>
         LossText.HasLoss(run) && run.Health!.LateShare < UnsealedText.Negligible);
 

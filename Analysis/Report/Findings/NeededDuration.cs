@@ -10,7 +10,8 @@ internal static class NeededDuration
     public static string? Find(ScenarioResult result) =>
         Seconds(result) is { } seconds ? PeriodText.DurationKey(seconds) : null;
 
-    /// <summary>The needed duration; null if the runs are long enough. It is in the scenario file's time, which is real in an upgrade study and simulated otherwise.</summary>
+    /// <summary>The needed duration; null if the runs are long enough. It is in the scenario file's time, which is real
+    /// in an upgrade study and simulated otherwise.</summary>
     public static double? Seconds(ScenarioResult result)
     {
         double? planned = WindowEnd(result);

@@ -4,7 +4,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects and words the finding on inputs without effect: keys that take effect in no run, and sets or conditions whose runs are identical to their baseline's.</summary>
+/// <summary>Detects and words the finding on inputs without effect: keys that take effect in no run, and sets or
+/// conditions whose runs are identical to their baseline's.</summary>
 internal static class NoEffectFindings
 {
     /// <summary>One occurrence per cause. Its <c>cause</c> lists the keys' paths.</summary>
@@ -70,7 +71,8 @@ internal static class NoEffectFindings
     private static bool IsVariant(UnchangedInput input) =>
         input.Kind is VariedKind.Variant or VariedKind.BuiltInVariant;
 
-    /// <summary>Whether an unchanged input is reported. A built-in variant, which the user cannot fix, is reported only if no variant changed a run.</summary>
+    /// <summary>Whether an unchanged input is reported. A built-in variant, which the user cannot fix, is reported only
+    /// if no variant changed a run.</summary>
     public static bool IsFinding(ScenarioResult result, UnchangedInput input) =>
         input.Kind is not VariedKind.BuiltInVariant || result.Unchanged.NoVariantDiffers;
 

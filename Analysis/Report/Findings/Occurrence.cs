@@ -4,7 +4,9 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>One occurrence of a finding, in one scope: a set and condition, or the whole study. Besides the evidence that result.json lists, it has what reports need to word it. Most of that applies to only some kinds of finding.</summary>
+/// <summary>One occurrence of a finding, in one scope: a set and condition, or the whole study. Besides the evidence
+/// that result.json lists, it has what reports need to word it. Most of that applies to only some kinds of
+/// finding.</summary>
 internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
 {
     /// <summary>The set's display name; null to use the name in <c>Scope</c>.</summary>
@@ -18,10 +20,12 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>What held up an affected run; null if the finding has no such causes.</summary>
     public Func<Measurement, Blocker?>? CauseIn { get; init; }
 
-    /// <summary>Whether it only follows from a halt or another finding, so that its causes are not listed again.</summary>
+    /// <summary>Whether it only follows from a halt or another finding, so that its causes are not listed
+    /// again.</summary>
     public bool IsConsequence { get; init; }
 
-    /// <summary>Whether more severe symptoms of the same runs explain it. Unlike <see cref="IsConsequence"/>, the runs need not have halted.</summary>
+    /// <summary>Whether more severe symptoms of the same runs explain it. Unlike <see cref="IsConsequence"/>, the runs
+    /// need not have halted.</summary>
     public bool IsExplained { get; init; }
 
     /// <summary>Whether it is a symptom that only diverged nodes have.</summary>
@@ -30,7 +34,8 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>Whether its runs had the problem only after an upgrade's observation window.</summary>
     public bool IsLate { get; init; }
 
-    /// <summary>The occurrence split into its runs within the observation window and those after it; null if only the runs' metrics tell these apart.</summary>
+    /// <summary>The occurrence split into its runs within the observation window and those after it; null if only the
+    /// runs' metrics tell these apart.</summary>
     public Occurrence[]? Parts { get; init; }
 
     /// <summary>Whether a rollout's health gate is the cause in all affected runs.</summary>

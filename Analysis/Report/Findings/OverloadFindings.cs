@@ -30,7 +30,8 @@ internal static class OverloadFindings
         foreach (Occurrence trend in trends) yield return trend;
     }
 
-    /// <summary>Whether an overloaded stage explains a trend: one in its own load, or one that names no stage.</summary>
+    /// <summary>Whether an overloaded stage explains a trend: one in its own load, or one that names no
+    /// stage.</summary>
     private static bool Explains(Occurrence overload, Occurrence trend) =>
         overload.Evidence.Metric is { } load && (trend.Evidence.Metric is null || trend.Evidence.Metric == load);
 
@@ -87,7 +88,8 @@ internal static class OverloadFindings
         };
     }
 
-    /// <summary>Merges a stage's overload with the trend that it explains. The scope, metric and value are the trend's, so that they agree with its problem in result.json.</summary>
+    /// <summary>Merges a stage's overload with the trend that it explains. The scope, metric and value are the trend's,
+    /// so that they agree with its problem in result.json.</summary>
     private static Occurrence WithTrend(Occurrence found, Occurrence trend) => found with
     {
         Scope = trend.Scope,

@@ -46,7 +46,8 @@ internal static class ProblemFindings
         : UpgradeFindings.InArms(result, arm => arm.ForkedRuns, (arm, occurrence) =>
             occurrence with { Evidence = occurrence.Evidence with { OfRuns = arm.Runs + arm.ForkedRuns } });
 
-    /// <summary>Detects all incorrect seals. Those that the scenario does not allow are also problems, and fail the check.</summary>
+    /// <summary>Detects all incorrect seals. Those that the scenario does not allow are also problems, and fail the
+    /// check.</summary>
     public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result)
     {
         ResultProblem[] failing = [.. Where(result, ProblemKind.IncorrectSeal)];
@@ -93,7 +94,8 @@ internal static class ProblemFindings
         return RobustnessText.CountLosses(result.Robustness, set);
     }
 
-    /// <summary>Detects the overloads that a growing latency shows. A problem with a metric names the stage's load; one without has its own text.</summary>
+    /// <summary>Detects the overloads that a growing latency shows. A problem with a metric names the stage's load; one
+    /// without has its own text.</summary>
     public static IEnumerable<Occurrence> Overloads(ScenarioResult result) =>
         from problem in Where(result, ProblemKind.Overload)
         let occurrence = Detect(problem)

@@ -3,10 +3,12 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words the labels of problems for the Answer and the table "What happened": what some occurrences of a finding have in common.</summary>
+/// <summary>Words the labels of problems for the Answer and the table "What happened": what some occurrences of a
+/// finding have in common.</summary>
 internal static class ProblemLabels
 {
-    /// <summary>The label with the largest size, such as <c>Sealing stalled for 5 min</c>, if the finding has sizes.</summary>
+    /// <summary>The label with the largest size, such as <c>Sealing stalled for 5 min</c>, if the finding has
+    /// sizes.</summary>
     public static RichText Describe(FindingGroup finding, Occurrence[] occurrences)
     {
         FindingRule rule = finding.Rule;
@@ -35,7 +37,8 @@ internal static class ProblemLabels
         return $"{(isFinal ? " at" : ", from")} {Notation.ForTime(onset).Text(onset)}";
     }
 
-    /// <summary>Lists the causes of some occurrences: with "and" if every affected run has them all, and otherwise with "or".</summary>
+    /// <summary>Lists the causes of some occurrences: with "and" if every affected run has them all, and otherwise with
+    /// "or".</summary>
     public static string Causes(Occurrence[] occurrences, Func<Occurrence, string> nameOf)
     {
         bool isEachInAll = occurrences.GroupBy(nameOf).All(same => Runs(same) == Runs(occurrences));
@@ -45,7 +48,8 @@ internal static class ProblemLabels
             all.SelectMany(occurrence => occurrence.Affected).Distinct().Count();
     }
 
-    /// <summary>The largest share, such as <c>up to 35%</c>. That of one run, or one set's pooled drift (which has a metric), has no "up to".</summary>
+    /// <summary>The largest share, such as <c>up to 35%</c>. That of one run, or one set's pooled drift (which has a
+    /// metric), has no "up to".</summary>
     public static RichText LargestShare(Occurrence[] occurrences) =>
         (occurrences is [{ Evidence: { Runs: 1 } or { Metric: not null } }] ? "" : "up to ")
         + MetricFormatter.Percent(occurrences.Max(occurrence => Math.Abs(occurrence.Evidence.Value!.Value)));

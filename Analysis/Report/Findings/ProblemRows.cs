@@ -5,7 +5,8 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The runs of one set and condition that have a problem.</summary>
-/// <param name="IsLowerBound">Whether more runs may be affected: the problem has several kinds, and it is unknown how far their runs overlap.</param>
+/// <param name="IsLowerBound">Whether more runs may be affected: the problem has several kinds, and it is unknown how
+/// far their runs overlap.</param>
 internal sealed record RunCount(int Runs, int OfRuns, RunKey? Example, bool IsLowerBound = false)
 {
     public double Share => (double)Runs / OfRuns;
@@ -25,7 +26,8 @@ internal sealed record ProblemRow(FindingGroup Finding, string Label,
 /// <summary>Counts the runs that have each finding, by set and condition, for the rows of "What happened".</summary>
 internal static class ProblemRows
 {
-    /// <summary>Sorts findings: errors, then symptoms by their severity, then the others. Lost transactions are last, as most restarts lose some.</summary>
+    /// <summary>Sorts findings: errors, then symptoms by their severity, then the others. Lost transactions are last,
+    /// as most restarts lose some.</summary>
     public static IEnumerable<FindingGroup> InOrder(IEnumerable<FindingGroup> all) => all
         .OrderByDescending(finding => finding.Severity is FindingSeverity.Error)
         .ThenBy(finding => (int?)finding.Rule.Symptom ?? int.MaxValue)

@@ -5,7 +5,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects and words the problems of an upgrade procedure that a user wrote: it took longer than allowed, or left nodes on the old image.</summary>
+/// <summary>Detects and words the problems of an upgrade procedure that a user wrote: it took longer than allowed, or
+/// left nodes on the old image.</summary>
 internal static class ProcedureFindings
 {
     public static IEnumerable<Occurrence> Overruns(ScenarioResult result) =>

@@ -4,7 +4,8 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects that a user's own controller or timeout rule returned times outside the set's limits. Those were clamped, so the limits decided them, and not the rule.</summary>
+/// <summary>Detects that a user's own controller or timeout rule returned times outside the set's limits. Those were
+/// clamped, so the limits decided them, and not the rule.</summary>
 internal static class RuleFindings
 {
     public static IEnumerable<Occurrence> Clamped(ScenarioResult result) =>

@@ -7,13 +7,16 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects the findings that weaken a study's conclusion, and are not about what happened in its runs: broken limits, caveats of the plan, overridden conditions, small samples, and gaps in stored runs.</summary>
+/// <summary>Detects the findings that weaken a study's conclusion, and are not about what happened in its runs: broken
+/// limits, caveats of the plan, overridden conditions, small samples, and gaps in stored runs.</summary>
 internal static class StudyFindings
 {
     /// <summary>The fewest seeds with a random outage that count as sufficient evidence.</summary>
     private const int MinOutages = 5;
 
-    /// <summary>Warns of each limit that an endorsed set breaks in some runs, under its worst condition. For a scenario's only set, also warns of limits that it may break. The report's conclusion may omit such a limit, because the median meets it or the scenario asks about something else.</summary>
+    /// <summary>Warns of each limit that an endorsed set breaks in some runs, under its worst condition. For a
+    /// scenario's only set, also warns of limits that it may break. The report's conclusion may omit such a limit,
+    /// because the median meets it or the scenario asks about something else.</summary>
     public static IEnumerable<Occurrence> Limits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
         Concerned(result).SelectMany(set => LimitText.Select(result, set))
             .Where(limit => limit.Runs > 0 || result.Sets.Count == 1)
@@ -91,7 +94,8 @@ internal static class StudyFindings
     public static IEnumerable<Occurrence> NoScenarioFile(ScenarioResult result) =>
         Gaps(result, gap => gap <= Measures.NotStored.TimeCompression);
 
-    /// <summary>Detects the other data that stored runs lack. The enum lists the gaps of a missing scenario file first, up to <c>TimeCompression</c>.</summary>
+    /// <summary>Detects the other data that stored runs lack. The enum lists the gaps of a missing scenario file first,
+    /// up to <c>TimeCompression</c>.</summary>
     public static IEnumerable<Occurrence> NotStored(ScenarioResult result) =>
         Gaps(result, gap => gap > Measures.NotStored.TimeCompression);
 

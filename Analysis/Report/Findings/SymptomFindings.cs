@@ -10,7 +10,8 @@ namespace FlowSim.Analysis.Report;
 internal static class SymptomFindings
 {
     /// <summary>A detector for a kind of symptom.</summary>
-    /// <param name="ofArms">Detects the symptom in the arms of an upgrade, where it can also name strata and the window. Its occurrences replace those of the same scopes.</param>
+    /// <param name="ofArms">Detects the symptom in the arms of an upgrade, where it can also name strata and the
+    /// window. Its occurrences replace those of the same scopes.</param>
     public static Func<ScenarioResult, IEnumerable<Occurrence>> Detect(
         SymptomKind kind, Func<ScenarioResult, IEnumerable<Occurrence>>? ofArms = null) => result =>
     {
@@ -41,7 +42,8 @@ internal static class SymptomFindings
         return places.InRuns(upTo + Say($"{MetricFormatter.Percent(largest)} of transactions {predicate}"));
     }
 
-    /// <summary>Says whether epoch fallback mode ended in the affected runs; null if some run did not store that.</summary>
+    /// <summary>Says whether epoch fallback mode ended in the affected runs; null if some run did not store
+    /// that.</summary>
     public static Sequel? EndOfFallback(Occurrence[] occurrences)
     {
         Measurement[] runs = [.. occurrences.SelectMany(occurrence => occurrence.Runs)];

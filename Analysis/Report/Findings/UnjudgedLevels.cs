@@ -5,7 +5,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Finds the levels of a sweep of the environment whose runs are too short to judge the epoch schedule. They show no problem, but must not be reported as having none.</summary>
+/// <summary>Finds the levels of a sweep of the environment whose runs are too short to judge the epoch schedule. They
+/// show no problem, but must not be reported as having none.</summary>
 internal sealed class UnjudgedLevels(ScenarioResult result)
 {
     /// <summary>Enough views to judge the schedule after a warm-up.</summary>
@@ -27,7 +28,8 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
         where ScheduleDrift.IsStored(run) && !ScheduleDrift.IsKnown(run)
         select (point.Level, run);
 
-    /// <summary>The run length that would judge those levels: enough views, and at least twice the present length. Null if the runs are long enough.</summary>
+    /// <summary>The run length that would judge those levels: enough views, and at least twice the present length. Null
+    /// if the runs are long enough.</summary>
     public double? NeededSeconds()
     {
         if (result.Curve is null || result.IsArmStudy) return null;
@@ -37,7 +39,8 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
             [2 * run.Periods?.End.TotalSeconds, AmpleViews * run[ViewTimes.Mean.Name]];
     }
 
-    /// <summary>A sentence that names those levels; null if all levels before the first problem could be judged.</summary>
+    /// <summary>A sentence that names those levels; null if all levels before the first problem could be
+    /// judged.</summary>
     public string? Text()
     {
         string[] levels = [.. Unjudged.Select(entry => entry.Level.ForDisplay.Text).Distinct()];

@@ -6,7 +6,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects the problems of an upgrade that a divergence rate alone would hide. Each detector is named after its finding, and gives one occurrence per affected arm. "Late" means after the observation window, which no rate covers.</summary>
+/// <summary>Detects the problems of an upgrade that a divergence rate alone would hide. Each detector is named after
+/// its finding, and gives one occurrence per affected arm. "Late" means after the observation window, which no rate
+/// covers.</summary>
 internal static class UpgradeFindings
 {
     public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result) => InArms(result,
@@ -106,7 +108,8 @@ internal static class UpgradeFindings
             }]
             : [];
 
-    /// <summary>Lists every arm of every stratum. Its <c>Place</c> is a template for occurrences, with the arm's set, condition and run count.</summary>
+    /// <summary>Lists every arm of every stratum. Its <c>Place</c> is a template for occurrences, with the arm's set,
+    /// condition and run count.</summary>
     public static IEnumerable<(DivergenceArm Arm, Occurrence Place)> Arms(ScenarioResult result)
     {
         IEnumerable<StratumSample> samples = result.Divergence is { } whole
@@ -128,7 +131,8 @@ internal static class UpgradeFindings
         let occurrence = arm.Place with { Evidence = arm.Place.Evidence with { Runs = runs(arm.Arm) } }
         select addDetails?.Invoke(arm.Arm, occurrence) ?? occurrence;
 
-    /// <summary>The sentence opening for a deviation from the plan, and the occurrence with the detail that goes with it.</summary>
+    /// <summary>The sentence opening for a deviation from the plan, and the occurrence with the detail that goes with
+    /// it.</summary>
     public static (string What, Occurrence Where) Deviation(Occurrence occurrence) => occurrence switch
     {
         { IsByGate: true } => ("An upgraded node failed, so the health gate stopped the rollout", occurrence),

@@ -30,7 +30,8 @@ internal sealed class ArmOverview(ScenarioResult result)
     public static bool Applies(ScenarioResult result) =>
         result.IsArmStudy && (result.Decision is not null || result.Curve is not null);
 
-    /// <summary>The overview of a study's risks. If no node can diverge, it shows the upgrade's costs instead.</summary>
+    /// <summary>The overview of a study's risks. If no node can diverge, it shows the upgrade's costs
+    /// instead.</summary>
     public Overview Build(FigureCharts figures)
     {
         if (BugTable.Applies(result))
@@ -68,7 +69,9 @@ internal sealed class ArmOverview(ScenarioResult result)
         }
     }
 
-    /// <summary>The cards of a set's arms, with changes from the same baseline as in Results. A lone arm gets its main metric, halts and a cost. A sweep gets its largest change and highest value, and otherwise each arm gets its main metric.</summary>
+    /// <summary>The cards of a set's arms, with changes from the same baseline as in Results. A lone arm gets its main
+    /// metric, halts and a cost. A sweep gets its largest change and highest value, and otherwise each arm gets its
+    /// main metric.</summary>
     public IEnumerable<KeyNumber> Cards(string set)
     {
         StudyArm[] arms = [.. Arms.Where(arm => arm.Series == set || arm.Series == $"{set}+{arm.Strategy}")];

@@ -3,7 +3,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The main chart of an upgrade study whose conditions are bugs in the release. It shows all conditions, as the base case has no bug and so says least.</summary>
+/// <summary>The main chart of an upgrade study whose conditions are bugs in the release. It shows all conditions, as
+/// the base case has no bug and so says least.</summary>
 internal sealed class BugOverview(ScenarioResult result)
 {
     /// <summary>A heatmap of the harmed runs of each plan under each bug.</summary>

@@ -26,7 +26,8 @@ internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> 
     /// <summary>The metric whose values it shows; null for other quantities.</summary>
     internal string? Metric { get; init; }
 
-    /// <summary>The chart's title if this facet's metric is shown without the others; null if the title stays the same.</summary>
+    /// <summary>The chart's title if this facet's metric is shown without the others; null if the title stays the
+    /// same.</summary>
     internal string? TitleAlone { get; init; }
 
     internal IEnumerable<Mark> Marks => Rows.SelectMany(row => row.Marks);
@@ -146,7 +147,8 @@ internal sealed record Curves(
     public IReadOnlyList<AxisStop> Stops =>
         [.. Axis.Stops.Zip(Axis.Places, (level, place) => new AxisStop(level.Text, place, level.Value is not null))];
 
-    /// <summary>How the horizontal axis departs from a linear one, such as <c>log scale</c>; empty if it does not.</summary>
+    /// <summary>How the horizontal axis departs from a linear one, such as <c>log scale</c>; empty if it does
+    /// not.</summary>
     public string Spacing => Axis.Spacing;
 
     private LevelAxis Axis => new(Levels, columns: 2);

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The data of a chart of views over time: a set's views, binned by their start into columns of equal duration. Each column has a band of values, and details of its longest view.</summary>
+/// <summary>The data of a chart of views over time: a set's views, binned by their start into columns of equal
+/// duration. Each column has a band of values, and details of its longest view.</summary>
 /// <param name="Bands">Per quantity, each column's 5th, 50th and 95th percentile in thousandths, flattened; null where
 /// no view began. View times have their mean in the middle.</param>
 /// <param name="Lost">Per column, the share of failed views in thousandths.</param>

@@ -7,7 +7,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The cards (key numbers) of one set in a comparison of cruise-control settings: its schedule, finality latency and recovery. Their order never depends on the results.</summary>
+/// <summary>The cards (key numbers) of one set in a comparison of cruise-control settings: its schedule, finality
+/// latency and recovery. Their order never depends on the results.</summary>
 internal sealed class CruiseCards(ScenarioResult result, string set)
 {
     public IReadOnlyList<KeyNumber> All =>

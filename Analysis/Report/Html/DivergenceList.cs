@@ -67,7 +67,8 @@ internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Di
 /// <summary>
 /// A node's first block with an incorrect result. Times are in seconds, and null for what did not happen.
 /// </summary>
-/// <param name="Kind">The node event that it followed, such as a restart, which began at <paramref name="Began"/>.</param>
+/// <param name="Kind">The node event that it followed, such as a restart, which began at
+/// <paramref name="Began"/>.</param>
 /// <param name="By">The check that detected it.</param>
 internal sealed record DrawnDivergence(string Node, string Role, string Kind, double Began, double At, ulong Height,
     double? Detected, string? By, double? Repaired)

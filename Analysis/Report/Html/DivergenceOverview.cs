@@ -8,8 +8,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Builds the HTML report's charts of divergence rates. An arm is one parameter set under one condition.</summary>
-/// <remarks>With few arms, each has a facet with a row per cause, such as a restart. Otherwise each arm is one row. A row gives the diverged nodes, or a rate per case (node event) if the scenario names one.</remarks>
+/// <summary>Builds the HTML report's charts of divergence rates. An arm is one parameter set under one
+/// condition.</summary>
+/// <remarks>With few arms, each has a facet with a row per cause, such as a restart. Otherwise each arm is one row. A
+/// row gives the diverged nodes, or a rate per case (node event) if the scenario names one.</remarks>
 internal sealed class DivergenceOverview(ScenarioResult scenario)
 {
     /// <summary>With more arms than this, the rates are not split by cause.</summary>
@@ -31,7 +33,8 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
     /// <summary>The chart of divergence rates by arm and cause.</summary>
     public Intervals Chart => field ??= result.Arms.Count > MaxColumns ? BySet() : ByCause();
 
-    /// <summary>The chart of the value that the Answer gives. For a single arm's diverged nodes, it is split by cause.</summary>
+    /// <summary>The chart of the value that the Answer gives. For a single arm's diverged nodes, it is split by
+    /// cause.</summary>
     public Intervals Headline => field ??= result.Arms.Count > MaxColumns || (result.Arms is [_] && NamedRates is [])
         ? Chart
         : BySet();
@@ -54,7 +57,8 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
     /// </summary>
     public Intervals? Impact => field ??= BuildImpact();
 
-    /// <summary>Whether a chart is the one of divergence by set, and the chart of values has all its metrics, so that it need not be shown.</summary>
+    /// <summary>Whether a chart is the one of divergence by set, and the chart of values has all its metrics, so that
+    /// it need not be shown.</summary>
     public bool Repeats(Chart chart, Intervals values)
     {
         if (!ReferenceEquals(chart, Headline) || Headline.Name is Causes) return false;
@@ -97,7 +101,8 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
         }
     }
 
-    /// <summary>The chart with a row per set. Each condition has its own facet, so that no row is read against one under other assumptions.</summary>
+    /// <summary>The chart with a row per set. Each condition has its own facet, so that no row is read against one
+    /// under other assumptions.</summary>
     private Intervals BySet()
     {
         var conditions = result.Arms.Index().GroupBy(entry => ConditionOf(entry.Item)).ToArray();
@@ -115,7 +120,8 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
     private string NodesAxis => ShowsNodeCounts ? new ExposureTable(scenario).DivergedHeading
         : $"diverged {NodesOf(result.MainRole)} (%){PeriodText.Over(result, result.Arms)}";
 
-    /// <summary>A facet of diverged nodes. Without intervals its axis spans all nodes, so that one node of a hundred does not fill a bar.</summary>
+    /// <summary>A facet of diverged nodes. Without intervals its axis spans all nodes, so that one node of a hundred
+    /// does not fill a bar.</summary>
     private Facet OfNodes(string title, IEnumerable<ChartRow> rows, string axis)
     {
         double all = ShowsNodeCounts ? result.Arms.Max(arm => arm.Exposure?.Nodes ?? 0) : 100;
@@ -150,7 +156,8 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
         new(name, title, [.. result.Arms.Select(arm => Series.OfSet(scenario, arm.Set, arm.Name))], [.. facets])
         { IsRates = true };
 
-    /// <summary>The row of an arm's diverged nodes in the main role. If those are 0, it notes any divergence in other roles.</summary>
+    /// <summary>The row of an arm's diverged nodes in the main role. If those are 0, it notes any divergence in other
+    /// roles.</summary>
     private ChartRow Nodes(DivergenceArm arm, int index)
     {
         RoleDivergence? mainRole = arm.Find(result.MainRole);
@@ -238,7 +245,8 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
         };
     }
 
-    /// <summary>The row of a frequency of divergence, with its mark, the mark's sentence and its link to the cases.</summary>
+    /// <summary>The row of a frequency of divergence, with its mark, the mark's sentence and its link to the
+    /// cases.</summary>
     /// <param name="role">The role of the counted nodes; null for a rate per case.</param>
     private ChartRow Row(int index, string label, Frequency? frequency, string what, Role? role = null,
         CaseRow? cases = null, StructuralZero? zero = null)

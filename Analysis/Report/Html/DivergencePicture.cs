@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Report.Html;
 /// <summary>The main picture of a divergence study: a square per set and seed, coloured by outcome, above charts of the
 /// heights that one diverged node executed.</summary>
 /// <param name="Groups">The sets under each condition.</param>
-/// <param name="Panes">That node's chart in a set in which it did not diverge, if there is one, and then in the set in which it did. Empty if no execution node diverged, or the records lack the heights.</param>
+/// <param name="Panes">That node's chart in a set in which it did not diverge, if there is one, and then in the set in
+/// which it did. Empty if no execution node diverged, or the records lack the heights.</param>
 internal sealed record DivergencePicture(
     string Title, IReadOnlyList<SeedGroup> Groups, IReadOnlyList<TimeChart> Panes) : Chart
 {

@@ -13,7 +13,8 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
     /// <summary>The charts of divergence rates; null without an upgrade.</summary>
     public DivergenceOverview? Rates { get; } = result.Divergence is null ? null : new DivergenceOverview(result);
 
-    /// <summary>The chart of the values in Results; null if there are none, or the chart of divergence shows them.</summary>
+    /// <summary>The chart of the values in Results; null if there are none, or the chart of divergence shows
+    /// them.</summary>
     public Intervals? Values => field ??= ValuesOfResults();
 
     public TradeOff[] TradeOffs => field ??=

@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Report.Html;
 /// <summary>Charts the estimated halt risk and downtime against the share of chunks that a release changes.</summary>
 internal static class HaltRiskOverview
 {
-    /// <summary>Adds the risk curves beside an overview's first chart, and the downtime in a tab. If the Answer is about one arm's risk, the curves replace the overview's charts, which move to tabs.</summary>
+    /// <summary>Adds the risk curves beside an overview's first chart, and the downtime in a tab. If the Answer is
+    /// about one arm's risk, the curves replace the overview's charts, which move to tabs.</summary>
     public static Overview WithHaltRisk(this Overview overview, ScenarioResult result)
     {
         Curves[] curves = Charts(result);

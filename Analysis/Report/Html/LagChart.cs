@@ -4,7 +4,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Charts each set's sealing lag (how many finalized blocks are unsealed) over time, in scenarios whose load changes in steps.</summary>
+/// <summary>Charts each set's sealing lag (how many finalized blocks are unsealed) over time, in scenarios whose load
+/// changes in steps.</summary>
 internal static class LagChart
 {
     /// <summary>A chart for each condition; null without load steps.</summary>
@@ -33,7 +34,8 @@ internal static class LagChart
 
     private static bool HasLags(Measurement run) => run.Health?.Load?.Lags.Count > 0;
 
-    /// <summary>The run with the median peak lag. A mean over runs would smooth away the oscillation that a throttle causes.</summary>
+    /// <summary>The run with the median peak lag. A mean over runs would smooth away the oscillation that a throttle
+    /// causes.</summary>
     private static Measurement MedianRun(ScopedRuns sample)
     {
         Measurement[] byPeak = [.. sample.Runs.Where(HasLags).OrderBy(run => run.Health!.Load!.Lags.Max())];

@@ -32,7 +32,8 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
         }
     }
 
-    /// <summary>The timeline of a measure's mean around an upgrade or live change. It serves runs whose waits are not stored, as in shard files.</summary>
+    /// <summary>The timeline of a measure's mean around an upgrade or live change. It serves runs whose waits are not
+    /// stored, as in shard files.</summary>
     public static LatencyTimeline Of(ChangeMeasure measure) => new(AxisOf(measure), run =>
         run.Change?.Curves.FirstOrDefault(measureCurve => measureCurve.Measure == measure) is { } curve
             ? (run.Change.Seconds, [.. curve.Thousandths.Select(point => new TimelinePoint(point / 1e3, null))])
@@ -88,6 +89,7 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
 
 /// <summary>The waits that began in one interval.</summary>
 /// <param name="Value">The mean or maximum of the waits that finished; null if none did.</param>
-/// <param name="Unfinished">The share of the waits that did not finish; null without waits, or if it was not stored.</param>
+/// <param name="Unfinished">The share of the waits that did not finish; null without waits, or if it was not
+/// stored.</param>
 /// <param name="DroppedRuns">The runs that have halted or ended, or finish no wait from here on.</param>
 internal readonly record struct TimelinePoint(double? Value, double? Unfinished, int DroppedRuns = 0);

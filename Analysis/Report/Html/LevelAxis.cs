@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The horizontal axis of a sweep's panels. Its stops are the levels of the first factor, on a linear or logarithmic scale, whichever keeps their labels apart.</summary>
+/// <summary>The horizontal axis of a sweep's panels. Its stops are the levels of the first factor, on a linear or
+/// logarithmic scale, whichever keeps their labels apart.</summary>
 internal sealed class LevelAxis
 {
     /// <summary>Roughly how many tick label characters fit across a row of panels.</summary>
@@ -55,7 +56,8 @@ internal sealed class LevelAxis
         return values[^1] / unit.Size < 10_000 ? unit : null;
     }
 
-    /// <summary>Chooses the scale, and positions the levels on it. They are evenly spaced only if they are names, or reach from 0 over orders of magnitude.</summary>
+    /// <summary>Chooses the scale, and positions the levels on it. They are evenly spaced only if they are names, or
+    /// reach from 0 over orders of magnitude.</summary>
     private (double[] Places, string Scale) PlaceLevels(double[] values, int columns)
     {
         double[] even = [.. Enumerable.Range(0, Stops.Length).Select(level => (double)level)];

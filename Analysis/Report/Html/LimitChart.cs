@@ -50,7 +50,8 @@ internal static class LimitChart
         }
     }
 
-    /// <summary>The card of a set's worst value of a metric across conditions; null if the metric has no limit.</summary>
+    /// <summary>The card of a set's worst value of a metric across conditions; null if the metric has no
+    /// limit.</summary>
     public static KeyNumber? Number(ScenarioResult result, StudyComparison? comparison, string metric, string set)
     {
         if (comparison?.Shortlist?.Limits.FirstOrDefault(setLimit => setLimit.AppliesTo(set)

@@ -27,7 +27,8 @@ internal static class MainPicture
         return (leading is Intervals ? StagesOfOneSet(result) : null) ?? KeepFirstMetric(leading);
     }
 
-    /// <summary>Whether a chart may be the main one: it draws a primary metric, or the scenario file names none.</summary>
+    /// <summary>Whether a chart may be the main one: it draws a primary metric, or the scenario file names
+    /// none.</summary>
     public static bool MayShow(ScenarioResult result, Func<string, bool> isDrawn) =>
         !result.NamesMetric || result.HasDefaultMetric || result.PrimaryMetrics.Any(isDrawn);
 
@@ -50,13 +51,15 @@ internal static class MainPicture
         return ChangeChart.Build(result, tail.Name);
     }
 
-    /// <summary>A lone set's time to seal by stage, which says more than a latency with nothing to compare it with; null for several sets.</summary>
+    /// <summary>A lone set's time to seal by stage, which says more than a latency with nothing to compare it with;
+    /// null for several sets.</summary>
     private static Budget? StagesOfOneSet(ScenarioResult result) =>
         result.Sets is [_] && StageBudget.IsRequested(result) && StageChart.All(result) is [_, ..] stages
             ? new Budget(stages)
             : null;
 
-    /// <summary>Reduces a chart of several metrics to the first, which is the primary one. A metric that is zero in all runs, as symptoms should be, shows nothing and is skipped.</summary>
+    /// <summary>Reduces a chart of several metrics to the first, which is the primary one. A metric that is zero in all
+    /// runs, as symptoms should be, shows nothing and is skipped.</summary>
     private static Chart? KeepFirstMetric(Chart? chart)
     {
         if (chart is not Intervals { Facets: [{ Metric: not null } first, ..] } values) return chart;

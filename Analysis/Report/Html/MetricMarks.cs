@@ -17,7 +17,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
 
     private readonly string metric = ExposureValues.ForDisplay(result, requestedMetric);
 
-    /// <summary>For the first ranking metric, its smallest significant difference from the baseline, which the values' digits must show.</summary>
+    /// <summary>For the first ranking metric, its smallest significant difference from the baseline, which the values'
+    /// digits must show.</summary>
     private readonly double? step = requestedMetric != result.RankingMetrics.FirstOrDefault() ? null
         : ResultTables.SmallestGap(result.Estimates.Where(estimate => estimate.Metric == requestedMetric));
 
@@ -64,7 +65,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
 
     private double Scale => StallUnit switch { "min" => 1 / 60d, "h" => 1 / 3_600d, _ => Formatter.Scale };
 
-    /// <summary>If the metric counts diverged nodes, the number of all nodes; null otherwise, or if the arms differ in it.</summary>
+    /// <summary>If the metric counts diverged nodes, the number of all nodes; null otherwise, or if the arms differ in
+    /// it.</summary>
     private int? NodeCount =>
         metric == ExposureMetrics.Diverged.Name ? ExposureValues.CommonNodes(result.Divergence) : null;
 
@@ -209,7 +211,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
         where expectation.IsPlain && (expectation.Set is null || result.Sets.Count == 1)
         select new Limit(MetricCatalogue.Named(metric), expectation.Min, expectation.Max));
 
-    /// <summary>The range that meets all limits; null for none. An axis of absolute values cannot show a limit on the signed value.</summary>
+    /// <summary>The range that meets all limits; null for none. An axis of absolute values cannot show a limit on the
+    /// signed value.</summary>
     private Zone? ZoneOf(string label, IEnumerable<Limit> limits)
     {
         Limit[] drawn = [.. limits.Where(limit => !IsAbsolute || limit.IsDistance)];

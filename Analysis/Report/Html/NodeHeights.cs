@@ -6,8 +6,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Charts the block heights that one execution node executed over time in one run, coloured by image, to show how it diverged or why it did not.</summary>
-/// <remarks>A point is an array of its time in seconds and its height, at the indexes <see cref="Time"/> and <see cref="Height"/>.</remarks>
+/// <summary>Charts the block heights that one execution node executed over time in one run, coloured by image, to show
+/// how it diverged or why it did not.</summary>
+/// <remarks>A point is an array of its time in seconds and its height, at the indexes <see cref="Time"/> and
+/// <see cref="Height"/>.</remarks>
 /// <param name="processes">The node's processes that executed a block, in order.</param>
 internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Process[] processes)
 {
@@ -17,7 +19,8 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     private const double Margin = 20;
 
     /// <summary>The charts of a diverged node beside the same seed of a set in which it did not diverge.</summary>
-    /// <remarks>It shows the first divergence of the commonest cause that has such a run, so that no example is picked for its looks.</remarks>
+    /// <remarks>It shows the first divergence of the commonest cause that has such a run, so that no example is picked
+    /// for its looks.</remarks>
     public static TimeChart[] Compare(ScenarioResult result, RecordedRuns runs)
     {
         DivergenceResult rates = result.Divergence!;
@@ -64,7 +67,8 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
 
     private static TimeLine LineOf(ExecutedHeights heights, ProcessStart start, Measurement run)
     {
-        // Only without a change of rules does the index tell a new image, as an outdated one is listed after the first too.
+        // Only without a change of rules does the index tell a new image, as an outdated one is listed after the first
+        // too.
         IReadOnlyList<RuleChange> changes = run.Upgrade!.Changes;
         bool isNew = changes is [] ? heights.Image > 0 : changes.Any(change => change.Image == start.Image);
         return new($"image {start.Image}", isNew ? Pen.NewImage : Pen.OldImage,

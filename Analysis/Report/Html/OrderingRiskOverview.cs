@@ -69,7 +69,8 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
         return risk.Events == 0 ? Below(risk).Text : FigureOf(risk).Amount.Text;
     }
 
-    /// <summary>The divergences that a mark opens. Only the riskiest stratum's are listed; null for the others.</summary>
+    /// <summary>The divergences that a mark opens. Only the riskiest stratum's are listed; null for the
+    /// others.</summary>
     private CaseFilter? CasesOf(StratumRisk risk)
     {
         if (risk.LostNodes != result.Leading!.LostNodes || risk.Events == 0) return null;

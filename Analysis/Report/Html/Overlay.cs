@@ -16,7 +16,8 @@ internal sealed record Overlay(IReadOnlyList<OverlaidCondition> Conditions, stri
 internal sealed record OverlaidCondition(
     string Name, double From, double Until, IReadOnlyList<double[]> Faults, IReadOnlyList<OverlaidSet> Sets)
 {
-    /// <summary>Overlays the runs of one condition, from shortly before the first fault until every run has recovered, or else to the end; null without per-view data.</summary>
+    /// <summary>Overlays the runs of one condition, from shortly before the first fault until every run has recovered,
+    /// or else to the end; null without per-view data.</summary>
     public static OverlaidCondition? Of(string name, IReadOnlyList<(Measurement Run, RunSpec? Spec)> runs)
     {
         (Measurement Run, RunSpec? Spec)[] withViews = [.. runs.Where(entry => entry.Run.Views.Rows.Count > 0)];
@@ -33,7 +34,8 @@ internal sealed record OverlaidCondition(
                 .Select(during => (double[])[during.From.TotalSeconds, during.Until.TotalSeconds]),
         ];
 
-        // Start at 0 if another disturbance precedes the faults, such as a start off schedule: the longest recovery may follow that.
+        // Start at 0 if another disturbance precedes the faults, such as a start off schedule: the longest recovery may
+        // follow that.
         bool hasOnlyFaults = withViews.All(entry => RecoveryTimes.HasOneStart(entry.Run.Periods?.Disturbances ?? []));
         double first = hasOnlyFaults ? faults.Select(fault => fault[0]).DefaultIfEmpty().Min() : 0;
         double from = Math.Max(0, first - (until - first) / 10);
@@ -93,7 +95,8 @@ internal sealed record OverlaidSet(
         static double? Rounded(double value) => double.IsFinite(value) ? Math.Round(value, 3) : null;
     }
 
-    /// <summary>A quantity at each step, interpolated linearly between finalized blocks; NaN outside them. That is exact in a stall, where the error grows linearly.</summary>
+    /// <summary>A quantity at each step, interpolated linearly between finalized blocks; NaN outside them. That is
+    /// exact in a stall, where the error grows linearly.</summary>
     private static IEnumerable<double> Interpolated(
         Measurement run, Func<ViewRow, double> quantity, double from, double step)
     {

@@ -70,7 +70,8 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone)
         return row with { Badge = ChartRow.Joined(rank, row.Badge), Tone = row.Problems is "" ? tone : Tone.Plain };
     }
 
-    /// <summary>A set's rank in words, its colour, and whether the rank is still open. The text is empty if the set's symptoms replace it, as they decided the rank or it is open.</summary>
+    /// <summary>A set's rank in words, its colour, and whether the rank is still open. The text is empty if the set's
+    /// symptoms replace it, as they decided the rank or it is open.</summary>
     private static (string Text, Tone Tone, bool IsOpen) RankOf(ScenarioResult result, string set)
     {
         if (result.Committees?.FirstOrDefault(committee => committee.Set == set) is { } size)
@@ -90,7 +91,9 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone)
     }
 }
 
-/// <summary>The charts that accompany an answer, selected from the result without further analysis. The result's subject chooses up to two leading charts. Special charts, such as latency over time, may then displace one, and all others go to tabs.</summary>
+/// <summary>The charts that accompany an answer, selected from the result without further analysis. The result's
+/// subject chooses up to two leading charts. Special charts, such as latency over time, may then displace one, and all
+/// others go to tabs.</summary>
 /// <param name="Numbers">The cards of a regression check, or those beside a slider; otherwise empty.</param>
 /// <param name="Charts">The leading charts, which support the conclusion.</param>
 internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<Chart> Charts)

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The data of the HTML report's Answer tab: the <see cref="AnswerParts"/>, with their tables by rows, as the script reads them.</summary>
+/// <summary>The data of the HTML report's Answer tab: the <see cref="AnswerParts"/>, with their tables by rows, as the
+/// script reads them.</summary>
 internal sealed record PageAnswer(IReadOnlyList<string> Errors, IReadOnlyList<string> Answer, PageTable? Results,
     PageTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next,
     IReadOnlyList<LabelledLine> Bounds)
@@ -39,7 +40,8 @@ internal sealed record PageColumn(string Heading, string Group, bool IsText);
 
 internal sealed record PageRow(string Label, string Group, bool IsPart, IReadOnlyList<PageCell> Cells);
 
-/// <summary>A cell. A click opens the replay of its <paramref name="Run"/> at its <paramref name="Event"/>, if it has them.</summary>
+/// <summary>A cell. A click opens the replay of its <paramref name="Run"/> at its <paramref name="Event"/>, if it has
+/// them.</summary>
 internal sealed record PageCell(string Text, Tone Tone, RunKey? Run, string? Event)
 {
     public static PageCell Of(KeyCell cell) => new(cell.Text, cell.Tone, cell.Run, cell.Event);

@@ -4,7 +4,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>A scenario's data in the HTML report, as the script reads it. The constructor takes what is known before the evaluation, and <see cref="With"/> adds the answer, its charts and the details.</summary>
+/// <summary>A scenario's data in the HTML report, as the script reads it. The constructor takes what is known before
+/// the evaluation, and <see cref="With"/> adds the answer, its charts and the details.</summary>
 /// <param name="Sets">The compared sets, baseline first; empty for a map or grid.</param>
 /// <param name="Repeat">The arguments shared by all replay commands.</param>
 /// <param name="Pictures">The selectable charts.</param>
@@ -67,7 +68,8 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
     /// <summary>Each set's rank in the decision, best first.</summary>
     public IReadOnlyList<SetBadge> Places { get; init; } = [];
 
-    /// <summary>Adds what a reader of an answer from <c>watch</c> cannot find in the scenario file: the edited sets' values, and the seeds of a confirmation.</summary>
+    /// <summary>Adds what a reader of an answer from <c>watch</c> cannot find in the scenario file: the edited sets'
+    /// values, and the seeds of a confirmation.</summary>
     private AnswerParts WithSession(AnswerParts parts, ScenarioResult result) => parts with
     {
         Sets =

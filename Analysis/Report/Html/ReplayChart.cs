@@ -97,7 +97,8 @@ internal sealed record RunReplay(IReadOnlyList<int> Place, string Set, ulong See
     /// <summary>The scenario's name with the run's condition; null in the base case.</summary>
     public string? Scenario { get; init; }
 
-    /// <summary>The most severe thing that the run does, such as "halts"; null without symptoms and diverged nodes.</summary>
+    /// <summary>The most severe thing that the run does, such as "halts"; null without symptoms and diverged
+    /// nodes.</summary>
     public string? Harm { get; init; }
 
     /// <summary>A caveat to the run's headline, such as that its set is not in flow-go; usually empty.</summary>

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Charts the risk that a node diverges after a start that exposes it to the wrong rules, against how far it is behind the activation, on a logarithmic axis.</summary>
+/// <summary>Charts the risk that a node diverges after a start that exposes it to the wrong rules, against how far it
+/// is behind the activation, on a logarithmic axis.</summary>
 /// <param name="Ticks">The first and the last are the ends of the axis.</param>
 internal sealed record RiskChart(
     string Title, string Axis, IReadOnlyList<RiskTick> Ticks, IReadOnlyList<RiskLine> Lines) : Chart

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The main picture of a single run of an upgrade: the nodes' timelines above a chart of the chain's progress. This record has only the chart, as the script takes the nodes from the replay's data.</summary>
+/// <summary>The main picture of a single run of an upgrade: the nodes' timelines above a chart of the chain's progress.
+/// This record has only the chart, as the script takes the nodes from the replay's data.</summary>
 internal sealed record RunPicture(TimeChart Progress) : Chart
 {
     private const int Samples = 200;

@@ -5,8 +5,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Charts how far each set is from the epoch's schedule over time, and when it recovers. A second pane below shows the view time.</summary>
-/// <remarks>A point is an array of its time and its value, at the indexes <see cref="Time"/> and <see cref="Value"/>.</remarks>
+/// <summary>Charts how far each set is from the epoch's schedule over time, and when it recovers. A second pane below
+/// shows the view time.</summary>
+/// <remarks>A point is an array of its time and its value, at the indexes <see cref="Time"/> and
+/// <see cref="Value"/>.</remarks>
 internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
 {
     public const string Tab = "Schedule";

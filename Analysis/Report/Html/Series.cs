@@ -3,10 +3,12 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report.Html;
 
 /// <summary>A set, strategy or condition in a chart. It has the same marker in all charts of its scenario.</summary>
-/// <param name="Colour">A number that selects colour, shape and dash pattern. Sets count up from 0, the baseline's grey. Conditions and all other series count down from -1, the base case, and have shapes that no set has.</param>
+/// <param name="Colour">A number that selects colour, shape and dash pattern. Sets count up from 0, the baseline's
+/// grey. Conditions and all other series count down from -1, the base case, and have shapes that no set has.</param>
 internal sealed record Series(string Name, int Colour)
 {
-    /// <summary>The series of a set. If a sweep has a line for each of several sets or strategies, all sets of one line share its colour.</summary>
+    /// <summary>The series of a set. If a sweep has a line for each of several sets or strategies, all sets of one line
+    /// share its colour.</summary>
     public static Series OfSet(ScenarioResult result, string set, string name)
     {
         if (!HasLines(result)) return new(name, SetOverview.IndexIn(result.Sets, set));

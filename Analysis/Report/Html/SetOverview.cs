@@ -7,7 +7,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Chooses and builds the charts and cards (key numbers) that compare parameter sets: their values, their paired differences, their limits, and the distributions of their finality latency.</summary>
+/// <summary>Chooses and builds the charts and cards (key numbers) that compare parameter sets: their values, their
+/// paired differences, their limits, and the distributions of their finality latency.</summary>
 /// <param name="comparison">The runs and limits; null if only the result is known.</param>
 internal sealed class SetOverview(ScenarioResult result, StudyComparison? comparison)
 {

@@ -3,7 +3,8 @@ using System.Net;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>A printable briefing for readers who do not know FlowSim, such as the runbook that <c>flowsim brief</c> writes for operators.</summary>
+/// <summary>A printable briefing for readers who do not know FlowSim, such as the runbook that <c>flowsim brief</c>
+/// writes for operators.</summary>
 /// <param name="Lead">The opening. An empty line separates its paragraphs.</param>
 /// <param name="Parts">The questions, most urgent first.</param>
 /// <param name="Small">The small print: assumptions and sources.</param>
@@ -27,7 +28,8 @@ internal sealed record Sheet(string Title, string Lead, IReadOnlyList<SheetPart>
 }
 
 /// <summary>A step of a checklist.</summary>
-/// <param name="Command">A shell command, which never contains text from a scenario; null if the step has no command.</param>
+/// <param name="Command">A shell command, which never contains text from a scenario; null if the step has no
+/// command.</param>
 /// <param name="Expected">What the step yields if all is well.</param>
 /// <param name="Otherwise">What to do if it does not.</param>
 internal sealed record SheetStep(

@@ -16,7 +16,8 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
 
     private IEnumerable<DivergenceCase> Cases => run.Divergence?.Cases ?? [];
 
-    /// <summary>The moment for each kind of cell, by its <see cref="KeyCell.Event"/>: a finding's code, or the name of a stall or a loss. Kinds that the run does not have are left out.</summary>
+    /// <summary>The moment for each kind of cell, by its <see cref="KeyCell.Event"/>: a finding's code, or the name of
+    /// a stall or a loss. Kinds that the run does not have are left out.</summary>
     public Dictionary<string, StoryMoment> List() => ListStalls().Concat(ListLosses()).Concat(ListFindings())
         .Where(found => found.Moment is not null).DistinctBy(found => found.Event)
         .ToDictionary(found => found.Event, found => found.Moment!);
@@ -83,7 +84,8 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
         return MomentOf(eventThen) ?? new(at);
     }
 
-    /// <summary>The moment that explains a stall: the event of its cause, or else its start. A stall that only follows from another stage's has no event of its own.</summary>
+    /// <summary>The moment that explains a stall: the event of its cause, or else its start. A stall that only follows
+    /// from another stage's has no event of its own.</summary>
     private StoryMoment? Find(RunStall? stall)
     {
         if (stall?.Simulated.From is not { } from) return null;
@@ -98,7 +100,8 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
         : FindLongest(disruption => disruption.Stage is not StalledStage.Epochs && window.Overlaps(disruption.During))
             ?? FindOverload() ?? Find(window.During?.From);
 
-    /// <summary>The moment of the longest matching disruption. Of its events, it prefers the one that tells its cause.</summary>
+    /// <summary>The moment of the longest matching disruption. Of its events, it prefers the one that tells its
+    /// cause.</summary>
     private StoryMoment? FindLongest(Predicate<Disruption> matches) => MomentOf((
         from storyEvent in story.Events
         let disruption = storyEvent.Episode as Disruption

@@ -4,10 +4,12 @@ using static FlowSim.Analysis.Report.ContrastText;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The headline and drawbacks beside the cards of a set that the reader chose, such as the one that is edited in <c>watch</c>. They come from the comparisons on those cards, so both say the same.</summary>
+/// <summary>The headline and drawbacks beside the cards of a set that the reader chose, such as the one that is edited
+/// in <c>watch</c>. They come from the comparisons on those cards, so both say the same.</summary>
 internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawbacks)
 {
-    /// <summary>Writes the sentences; null if the report's conclusion is already about the set on the cards, as it always is with two sets.</summary>
+    /// <summary>Writes the sentences; null if the report's conclusion is already about the set on the cards, as it
+    /// always is with two sets.</summary>
     /// <param name="leader">The set that the conclusion favours; null for none.</param>
     public static SubjectText? Of(ScenarioResult result, StudyComparison comparison, Overview overview, string? leader)
     {

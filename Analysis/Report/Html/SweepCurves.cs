@@ -3,7 +3,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Charts a metric against a sweep's first factor. Each set or strategy is a line, and each condition and combination of the other factors is a panel.</summary>
+/// <summary>Charts a metric against a sweep's first factor. Each set or strategy is a line, and each condition and
+/// combination of the other factors is a panel.</summary>
 /// <param name="arms">The points, in the order of the first factor. A set of a plain sweep is made an arm too.</param>
 internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 {

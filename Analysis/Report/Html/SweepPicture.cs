@@ -11,7 +11,8 @@ namespace FlowSim.Analysis.Report.Html;
 /// factor.</summary>
 internal static class SweepPicture
 {
-    /// <summary>The chart of the limit that decides, or else of the named metric, or else of what happened. Null unless some factor is a number, and something that was measured can be drawn.</summary>
+    /// <summary>The chart of the limit that decides, or else of the named metric, or else of what happened. Null unless
+    /// some factor is a number, and something that was measured can be drawn.</summary>
     /// <param name="curves">The charts of the primary metrics, and of the others that the report has.</param>
     public static Chart? Choose(ScenarioResult result, StudyComparison? comparison, Curves[] curves)
     {
@@ -32,7 +33,8 @@ internal static class SweepPicture
         return OfOutcomes(result, ofMetric) ?? ofMetric;
     }
 
-    /// <summary>Charts the facts that the Answer opens with: their share of runs for a finding, and otherwise their size. If no fact differs between the sets, it charts a common latency, whose flat curve shows that.</summary>
+    /// <summary>Charts the facts that the Answer opens with: their share of runs for a finding, and otherwise their
+    /// size. If no fact differs between the sets, it charts a common latency, whose flat curve shows that.</summary>
     private static Curves? OfOutcomes(ScenarioResult result, Curves? ofMetric)
     {
         if (CurveLine.NumericFactor(result) is null || result.AsksVerdict) return null;

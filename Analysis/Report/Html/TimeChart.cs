@@ -10,7 +10,8 @@ internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeC
     /// <summary>More lines leave no room for their labels.</summary>
     private const int MaxSets = 8;
 
-    /// <summary>Draws one condition's sets in charts of at most <see cref="MaxSets"/> lines each. The first chart has the baseline, the required sets and the best of the others.</summary>
+    /// <summary>Draws one condition's sets in charts of at most <see cref="MaxSets"/> lines each. The first chart has
+    /// the baseline, the required sets and the best of the others.</summary>
     public static IEnumerable<TimeChart> InGroups<T>(ScenarioResult result, string condition, IEnumerable<T> sets,
         Func<T, string> nameOf, Func<T[], TimeChart> draw, params string?[] first)
     {
@@ -89,7 +90,8 @@ internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Po
     /// <summary>The name that the line was created with. A copy keeps it, even if it gets another name.</summary>
     internal string Subject { get; } = Name;
 
-    /// <summary>The rows of text in the line's label, which is placed where there is most room. Empty if a callout names the line.</summary>
+    /// <summary>The rows of text in the line's label, which is placed where there is most room. Empty if a callout
+    /// names the line.</summary>
     public IReadOnlyList<string> Label { get; init; } = [];
 
     /// <summary>The value at a time, interpolated; beyond the line, that of its nearest end.</summary>
@@ -101,7 +103,8 @@ internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Po
         return double.Lerp(before[1], after[1], (seconds - before[0]) / (after[0] - before[0]));
     }
 
-    /// <summary>Returns copies of this line through a time series with one value per interval. A null leaves a gap between two copies. Only the longest copy keeps the label.</summary>
+    /// <summary>Returns copies of this line through a time series with one value per interval. A null leaves a gap
+    /// between two copies. Only the longest copy keeps the label.</summary>
     public IEnumerable<TimeLine> Through(IEnumerable<double?> values, int seconds)
     {
         List<List<double[]>> parts = [[]];

@@ -20,7 +20,8 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
     /// </summary>
     private const int MaxColumns = 6_000;
 
-    /// <summary>Reads a view's duration. Its line is the mean, which the target view time refers to. The median is longer in a punctual network.</summary>
+    /// <summary>Reads a view's duration. Its line is the mean, which the target view time refers to. The median is
+    /// longer in a punctual network.</summary>
     internal static readonly Func<ViewRow, double> ViewTime = row => row.ViewTimeSeconds;
 
     private static readonly (ViewQuantity Name, Func<ViewRow, double> Value)[] All =

@@ -3,7 +3,9 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Builds the two charts that show each set's estimates and rank: the intervals of each metric, and the trade-offs between two metrics. A facet is one panel, for one metric under one condition. Ranks appear only under the first condition.</summary>
+/// <summary>Builds the two charts that show each set's estimates and rank: the intervals of each metric, and the
+/// trade-offs between two metrics. A facet is one panel, for one metric under one condition. Ranks appear only under
+/// the first condition.</summary>
 /// <param name="comparison">The runs and limits; null if only the result is known.</param>
 internal sealed class ValueCharts(ScenarioResult result, StudyComparison? comparison)
 {
@@ -55,7 +57,8 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
         }
     }
 
-    /// <summary>Whether a metric has a value under a condition. A weighted sum over conditions covers them all.</summary>
+    /// <summary>Whether a metric has a value under a condition. A weighted sum over conditions covers them
+    /// all.</summary>
     private static bool Covers(MetricMarks metric, string condition) =>
         metric.IsWeighted || metric.Conditions.Contains(condition);
 
@@ -107,5 +110,6 @@ internal sealed record TradeOff(string Name, string Title, IReadOnlyList<Series>
 
 /// <summary>A trade-off under one condition. The two axes and the points each have a row per set.</summary>
 /// <param name="Title">Empty without conditions.</param>
-/// <param name="Points">The labels, ranks and problems. A text gives the values where a point alone would mislead.</param>
+/// <param name="Points">The labels, ranks and problems. A text gives the values where a point alone would
+/// mislead.</param>
 internal sealed record TradeView(string Title, Facet Across, Facet Up, IReadOnlyList<ChartRow> Points);

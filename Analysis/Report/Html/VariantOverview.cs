@@ -55,7 +55,8 @@ internal static class VariantOverview
         }
     }
 
-    /// <summary>Charts every set under each condition and model variant, first those in which a tested set loses.</summary>
+    /// <summary>Charts every set under each condition and model variant, first those in which a tested set
+    /// loses.</summary>
     public static Overview Build(ScenarioResult result, RobustnessResult robustness)
     {
         if (robustness.WorstCases is not [var first, ..]) return new Overview([], []);

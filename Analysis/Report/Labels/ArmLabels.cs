@@ -30,7 +30,8 @@ internal sealed class ArmLabels
     public ArmLabels(ScenarioResult result, string name) =>
         (this.result, labels) = (result, new() { [result.Sets.Single()] = name });
 
-    /// <summary>The labelled result with <see cref="NotInFlowGo"/> after each set that needs a change to flow-go. Null if there is no such set, or the report's conclusion compares no sets.</summary>
+    /// <summary>The labelled result with <see cref="NotInFlowGo"/> after each set that needs a change to flow-go. Null
+    /// if there is no such set, or the report's conclusion compares no sets.</summary>
     public ScenarioResult? Marked()
     {
         bool comparesSets = result is { Sets.Count: > 1, Estimates.Count: > 0, Tune: null, VariesNodeCounts: false };

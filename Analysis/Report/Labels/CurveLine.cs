@@ -3,9 +3,11 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>One line in the plot of a sweep: the sets that differ only in the level of the factor on its axis.</summary>
+/// <summary>One line in the plot of a sweep: the sets that differ only in the level of the factor on its
+/// axis.</summary>
 /// <param name="Name">What these sets have in common; empty if there is only one line.</param>
-/// <param name="Points">From the level that is easiest on the network to the hardest. Levels that are words keep their order.</param>
+/// <param name="Points">From the level that is easiest on the network to the hardest. Levels that are words keep their
+/// order.</param>
 internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorLevel Level)> Points)
 {
     /// <summary>The points by their numbers. A word such as <c>none</c> stays at the mild end.</summary>
@@ -103,7 +105,8 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     private static FactorLevel SizeOf(CommitteeResult set) =>
         new(Strings.NodesOf(set.Varied), Invariant($"{set.Size}"), set.Size) { Kind = FactorKind.Size };
 
-    /// <summary>A sort key that grows as a level gets harder on the network. Null for a word such as <c>none</c> or <c>unlimited</c>, which so comes first.</summary>
+    /// <summary>A sort key that grows as a level gets harder on the network. Null for a word such as <c>none</c> or
+    /// <c>unlimited</c>, which so comes first.</summary>
     private static double? Harshness(FactorLevel level)
     {
         if (level.ForDisplay.Value is not { } value) return null;

@@ -48,7 +48,8 @@ internal sealed class DisplayNames(ScenarioResult result, bool isMarked = true)
         return $"Not in flow-go: {OverrideText.Named(sets.Select(set => SweepLabels.InFull(result, set)))}.";
     }
 
-    /// <summary>A metric's name in a sentence, with the prefix of a metric that is compared by its absolute value.</summary>
+    /// <summary>A metric's name in a sentence, with the prefix of a metric that is compared by its absolute
+    /// value.</summary>
     public string Metric(string metric)
     {
         MetricFormatter names = new(result.Labelled(ExposureValues.ForDisplay(result, metric)), []);

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Names the levels of a sweep at which something happened, as in <c>at 10% and above</c>. A line is a series of sets that differ only in the swept factor.</summary>
+/// <summary>Names the levels of a sweep at which something happened, as in <c>at 10% and above</c>. A line is a series
+/// of sets that differ only in the swept factor.</summary>
 internal sealed class LevelNames(ScenarioResult result)
 {
     private readonly CurveLine[] lines = CurveLine.SelectReported(result);
@@ -18,7 +19,8 @@ internal sealed class LevelNames(ScenarioResult result)
         return hasAxis ? only.Points.FirstOrDefault(point => point.Set == set).Level : null;
     }
 
-    /// <summary>Names a set of a sweep of the environment by its levels, such as <c>offline nodes 3 + outage length 30s</c>. Null in other studies, and if a verdict chooses among the sets by name.</summary>
+    /// <summary>Names a set of a sweep of the environment by its levels, such as <c>offline nodes 3 + outage length
+    /// 30s</c>. Null in other studies, and if a verdict chooses among the sets by name.</summary>
     public string? NameCell(string set) => result is { Curve: not null, AsksVerdict: false }
         ? CurveLine.NameWithoutMark(result, set, Varies)
         : null;
@@ -56,7 +58,8 @@ internal sealed class LevelNames(ScenarioResult result)
     public bool AreAllAlike(IReadOnlyCollection<string> sets) =>
         lines.DistinctBy(line => string.Concat(line.Ascending.Select(point => sets.Contains(point.Set)))).Count() == 1;
 
-    /// <summary>A factor's name inside a sentence. Without a label of its own, it is the last step of its key. If that is a single word, the step before comes too: <c>faults.crash.share</c> gives <c>crash share</c>.</summary>
+    /// <summary>A factor's name inside a sentence. Without a label of its own, it is the last step of its key. If that
+    /// is a single word, the step before comes too: <c>faults.crash.share</c> gives <c>crash share</c>.</summary>
     public static string NameFactor(FactorLevel level)
     {
         string[] steps = [.. level.ForDisplay.Label.Split(['.', ':'], StringSplitOptions.TrimEntries)
@@ -70,7 +73,8 @@ internal sealed class LevelNames(ScenarioResult result)
     public string WithKey(FactorLevel level) =>
         result.Sweep is null ? SweepLabels.InWords(level) : $"{Key}={SweepLabels.Brief(level)}";
 
-    /// <summary>Names the flagged levels of a line. If they reach one of its ends, that reads <c>at 10% and above</c> or <c>at 5% and below</c>.</summary>
+    /// <summary>Names the flagged levels of a line. If they reach one of its ends, that reads <c>at 10% and above</c>
+    /// or <c>at 5% and below</c>.</summary>
     private static string NameRange((FactorLevel Level, bool IsNamed)[] line, bool hasKey)
     {
         Func<FactorLevel, string> name = hasKey ? InWords : SweepLabels.Brief;

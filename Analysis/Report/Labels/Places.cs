@@ -16,7 +16,8 @@ internal sealed class Places(ScenarioResult result, DisplayNames names)
         let isOfAllSets = sets.Count() == result.Sets.Count && sets.Key is not ""
         select ((isOfAllSets ? "" : names.Span([.. sets])) + sets.Key).Trim());
 
-    /// <summary>The suffix "(not in flow-go)" if that holds for all these scopes, but not for every set; else empty.</summary>
+    /// <summary>The suffix "(not in flow-go)" if that holds for all these scopes, but not for every set; else
+    /// empty.</summary>
     public string MarkIfNotInFlowGo(IEnumerable<FindingScope> scopes) =>
         result.Sets.Any(result.IsInFlowGo) && !scopes.Any(scope => result.IsInFlowGo(scope.Set!))
             ? ArmLabels.NotInFlowGo

@@ -73,7 +73,8 @@ internal sealed class SetDescriptions(ScenarioResult result)
 
     private SweepLabel? SweptLabel(string label) => SweepLabels.Find(result, NameIn(label));
 
-    /// <summary>Lines such as <c>a, b: gain 0.06</c> for the sets that a plot's labels name but do not describe. A set without a description gets its values instead. A series stands for all its arms.</summary>
+    /// <summary>Lines such as <c>a, b: gain 0.06</c> for the sets that a plot's labels name but do not describe. A set
+    /// without a description gets its values instead. A series stands for all its arms.</summary>
     public IEnumerable<string> Caption(string labels)
     {
         var undescribed = Values?.Concat(OfSeries()).Where(set => !ByName.ContainsKey(set.Key)) ?? [];

@@ -9,7 +9,9 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Factors">What the values stand for.</param>
 internal sealed record SweepLabel(string Whole, string Values, string Factors);
 
-/// <summary>Names and selects the sets of a sweep, for tables and charts. A factor is a swept key, and a level is one of its values. The simulated level may differ from the written one, as when a share is rounded to whole nodes.</summary>
+/// <summary>Names and selects the sets of a sweep, for tables and charts. A factor is a swept key, and a level is one
+/// of its values. The simulated level may differ from the written one, as when a share is rounded to whole
+/// nodes.</summary>
 internal static class SweepLabels
 {
     /// <summary>A set's label; null if it is not part of a sweep.</summary>
@@ -119,7 +121,8 @@ internal static class SweepLabels
         same.Select(level => level.ForDisplay.Text).Distinct().ToArray() is [var only]
             ? only : $"up to {same.First().Text}";
 
-    /// <summary>A level with a text that holds for all its sets, to name a line or panel. If another level was simulated with the same value, the written one follows in parentheses.</summary>
+    /// <summary>A level with a text that holds for all its sets, to name a line or panel. If another level was
+    /// simulated with the same value, the written one follows in parentheses.</summary>
     public static FactorLevel Across(ScenarioResult result, FactorLevel level)
     {
         if (level.Simulated is not { } shown) return level;

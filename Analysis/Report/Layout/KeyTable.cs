@@ -20,7 +20,8 @@ internal sealed record KeyCell(RichText Content, Tone Tone = Tone.Plain)
 
     public string Text => Content.Text;
 
-    /// <summary>Whether the value is 0 because the scenario's schedule allows nothing else. The text marks that.</summary>
+    /// <summary>Whether the value is 0 because the scenario's schedule allows nothing else. The text marks
+    /// that.</summary>
     public bool IsZeroByConstruction { get; init; }
 
     public KeyCell FollowedBy(string words) => this with { Content = Content + words, Amount = Amount + words };
@@ -28,7 +29,8 @@ internal sealed record KeyCell(RichText Content, Tone Tone = Tone.Plain)
     /// <summary>One of the runs that the cell counts; null for none.</summary>
     public RunKey? Run { get; init; }
 
-    /// <summary>What the cell counts in <see cref="Run"/>: a finding's code, or a stall such as <c>stall:Sealing</c>.</summary>
+    /// <summary>What the cell counts in <see cref="Run"/>: a finding's code, or a stall such as
+    /// <c>stall:Sealing</c>.</summary>
     public string? Event { get; init; }
 
     /// <summary>The estimate that it shows in a sweep's grid; null elsewhere.</summary>

@@ -2,13 +2,15 @@ using System.IO;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Writes a table as aligned columns. If it is too wide, it is split into blocks that each repeat the labels.</summary>
+/// <summary>Writes a table as aligned columns. If it is too wide, it is split into blocks that each repeat the
+/// labels.</summary>
 internal static class PlainTable
 {
     /// <summary>Separates a row's group from its label: <c>execution nodes: restore</c>.</summary>
     public static readonly RichText GroupMark = ": ";
 
-    /// <summary>Separates counts from their rate, as in <c>3/10 = 30%</c>. The rate must be the cell's first value. This class replaces the mark with spaces that line up the rates of a column.</summary>
+    /// <summary>Separates counts from their rate, as in <c>3/10 = 30%</c>. The rate must be the cell's first value.
+    /// This class replaces the mark with spaces that line up the rates of a column.</summary>
     public static readonly RichText RateMark = " = ";
 
     private const int Gap = 3;
@@ -61,7 +63,8 @@ internal static class PlainTable
             (string[])[part, .. cells.Skip(1).Select(cell => i == label.Length - 1 ? cell : "")]);
     }
 
-    /// <summary>The header and the rows. A row labelled <c>group: label</c> is indented below a line for its group.</summary>
+    /// <summary>The header and the rows. A row labelled <c>group: label</c> is indented below a line for its
+    /// group.</summary>
     private static List<(string[], Tone)> Lines(SummaryTable table)
     {
         List<(string[], Tone)> lines = [([.. table.Header], Tone.Plain)];

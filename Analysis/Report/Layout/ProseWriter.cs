@@ -82,7 +82,8 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
         terminal.Write(line + "\n");
     }
 
-    /// <summary>The indent of a wrapped line's further rows: up to the end of its label, or else two more spaces.</summary>
+    /// <summary>The indent of a wrapped line's further rows: up to the end of its label, or else two more
+    /// spaces.</summary>
     private string Indent(string line)
     {
         Match label = Label().Match(line);

@@ -2,7 +2,8 @@ using System.Text.Json.Serialization;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A small table in the report's section Results: one metric, in one period, under one condition, with a row for each set. A study with only one set has a row for each condition and period instead.</summary>
+/// <summary>A small table in the report's section Results: one metric, in one period, under one condition, with a row
+/// for each set. A study with only one set has a row for each condition and period instead.</summary>
 /// <param name="Statistic">The heading of the values, such as <c>median</c>.</param>
 /// <param name="Level">The heading of their intervals, such as <c>90% CI</c>.</param>
 /// <param name="Notes">What has no column, such as a calculated risk or a skewed mean.</param>

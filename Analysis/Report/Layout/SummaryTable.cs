@@ -9,7 +9,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A table of formatted text, with writers for aligned Markdown and for a list. Its static members build the table of all metrics of a study (<see cref="Of"/>) and its notes, which other tables use too.</summary>
+/// <summary>A table of formatted text, with writers for aligned Markdown and for a list. Its static members build the
+/// table of all metrics of a study (<see cref="Of"/>) and its notes, which other tables use too.</summary>
 /// <param name="Title">The heading; empty for none.</param>
 /// <param name="Rows">The cells, row by row.</param>
 /// <param name="Notes">Notes on how to read the values.</param>

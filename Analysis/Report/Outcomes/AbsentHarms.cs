@@ -4,7 +4,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words what did not happen, such as <c>no run halted</c>, but only if every run's record would have shown it. Such a clause is a denial. A fatal harm is a fork, a halt or a divergence.</summary>
+/// <summary>Words what did not happen, such as <c>no run halted</c>, but only if every run's record would have shown
+/// it. Such a clause is a denial. A fatal harm is a fork, a halt or a divergence.</summary>
 internal sealed class AbsentHarms(Outcomes outcomes)
 {
     private readonly ScenarioResult result = outcomes.Result;
@@ -38,7 +39,8 @@ internal sealed class AbsentHarms(Outcomes outcomes)
             : "only what all have";
     }
 
-    /// <summary>Denies the fatal harm of other sets for one set and condition, as in <c>no halt</c>. Null if the harm is not fatal, or this set has it too or may have it.</summary>
+    /// <summary>Denies the fatal harm of other sets for one set and condition, as in <c>no halt</c>. Null if the harm
+    /// is not fatal, or this set has it too or may have it.</summary>
     public string? DenyFatal(FindingScope scope, Fact mostSevere)
     {
         ScopedRuns? sample = result.Samples.FirstOrDefault(other => other.Scope == scope);
@@ -80,7 +82,8 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         [.. FindingCatalogue.All.Where(rule =>
             rule is { Code: LossFindings.Code } or { Symptom: SymptomKind.UnsealedTransactions })]);
 
-    /// <summary>Denies divergence for the whole result, as far as it was observed; null if a node diverged or divergence was not measured.</summary>
+    /// <summary>Denies divergence for the whole result, as far as it was observed; null if a node diverged or
+    /// divergence was not measured.</summary>
     private string? DenyDivergence()
     {
         if (result.Divergence?.Arms is not { } arms || arms.Any(arm => arm.ForkedRuns > 0)) return null;

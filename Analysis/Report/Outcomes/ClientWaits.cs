@@ -23,11 +23,13 @@ internal sealed class ClientWaits(ScenarioResult result)
     /// <summary>The p99 of the wait; null if it was not measured.</summary>
     public MetricDefinition? Tail => latencyName is null ? null : MetricCatalogue.Named($"{latencyName}-p99");
 
-    /// <summary>The median finality latency, as a second metric; null if <see cref="Median"/> is that already, or is null.</summary>
+    /// <summary>The median finality latency, as a second metric; null if <see cref="Median"/> is that already, or is
+    /// null.</summary>
     public MetricDefinition? Finality =>
         latencyName is null || latencyName == Latencies[^1] ? null : ArrivalObserver.FinalP50;
 
-    /// <summary>The median of a latency over the runs. Null after a fork or halt, as it would cover only the healthy time.</summary>
+    /// <summary>The median of a latency over the runs. Null after a fork or halt, as it would cover only the healthy
+    /// time.</summary>
     public static TypicalTime? ReadTypical(ScopedRuns sample, MetricDefinition? latency) =>
         latency is null || sample.Runs.Any(HasStopped) ? null : TypicalTime.Read(sample, latency.Name);
 
@@ -47,7 +49,8 @@ internal sealed class ClientWaits(ScenarioResult result)
         return each is [] || sample.Runs.Any(HasStopped) ? null : FormattedValue.Largest(each);
     }
 
-    /// <summary>What kept some clients of the worst run waiting while no stage stalled; null unless it accounts for half of that run's longest wait.</summary>
+    /// <summary>What kept some clients of the worst run waiting while no stage stalled; null unless it accounts for
+    /// half of that run's longest wait.</summary>
     public Blocker? FindBlocker(ScopedRuns sample)
     {
         Measurement? worst = sample.Runs.MaxBy(run => RunDelays.ReadLongest(run)?.Value);

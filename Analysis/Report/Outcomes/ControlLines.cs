@@ -6,7 +6,8 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Compares a scenario's only set with its control: the same seeds without the faults and mishaps. It words
 /// what those changed, and then in one line the harms that both have.</summary>
-/// <remarks>An effect is a harm that only the set has, and a change is a measure or a step of the plan that differs from the control's. A fatal harm is a fork, a halt or a divergence.</remarks>
+/// <remarks>An effect is a harm that only the set has, and a change is a measure or a step of the plan that differs
+/// from the control's. A fatal harm is a fork, a halt or a divergence.</remarks>
 /// <param name="outcomes">The outcomes of two samples: first the set, then its control.</param>
 internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
 {
@@ -65,7 +66,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
             .Where(fact => fact.Scope == set.Scope && IsShared(fact) == areShared),
     ];
 
-    /// <summary>The control's fact on the same thing; null for none. Unless fatal, facts match by label, as the stalls of all stages have one topic.</summary>
+    /// <summary>The control's fact on the same thing; null for none. Unless fatal, facts match by label, as the stalls
+    /// of all stages have one topic.</summary>
     private Fact? FindCounterpart(Fact fact, Fact[] among) => Array.Find(among, other => other.Scope == control.Scope
         && (fact.IsFatal ? other.Topic == fact.Topic : other.Label == fact.Label));
 

@@ -70,16 +70,19 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>Whether it is a step of the plan, such as the activation.</summary>
     public bool IsStep { get; init; }
 
-    /// <summary>Whether it is a fork, a halt or a divergence, beside which lesser facts hardly matter. Mere exposure to divergence does not count.</summary>
+    /// <summary>Whether it is a fork, a halt or a divergence, beside which lesser facts hardly matter. Mere exposure to
+    /// divergence does not count.</summary>
     public bool IsFatal => Rank <= OutcomeRank.Divergence && Finding?.Rule.Concern is not Concern.Exposure;
 
-    /// <summary>Whether it is a plain measured value, such as a latency, which the table "What happened" has too.</summary>
+    /// <summary>Whether it is a plain measured value, such as a latency, which the table "What happened" has
+    /// too.</summary>
     public bool IsMeasure => Rank is null && !IsStep && !IsRequested;
 
     /// <summary>Equal for the facts that one clause can tell.</summary>
     public string Likeness => string.Join('|', Topic, Label, Grade, Runs, Cause, Sequel?.Text);
 
-    /// <summary>Sorts facts by size and sets their <see cref="Grade"/>. A new grade starts where a fact is smaller than the largest of the current grade by over a factor, or is censored differently.</summary>
+    /// <summary>Sorts facts by size and sets their <see cref="Grade"/>. A new grade starts where a fact is smaller than
+    /// the largest of the current grade by over a factor, or is censored differently.</summary>
     /// <param name="slack">A further difference that chance alone may cause, in the unit of the sizes.</param>
     public static IEnumerable<Fact> Graded(IEnumerable<Fact> facts, double factor, double slack = 0)
     {
@@ -93,7 +96,8 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>The size of the worst run among alike facts.</summary>
     public static RichText Largest(Fact[] alike) => FormattedValue.Largest(alike.Select(fact => fact.Size!)).Plainly;
 
-    /// <summary>Like <see cref="Largest"/>, for a clause such as "reached …" that already implies a maximum. It has "up to" only if the sets differ.</summary>
+    /// <summary>Like <see cref="Largest"/>, for a clause such as "reached …" that already implies a maximum. It has "up
+    /// to" only if the sets differ.</summary>
     public static RichText Peak(Fact[] alike) =>
         FormattedValue.Largest(alike.Select(fact => fact.Size!.Alone())).Plainly;
 

@@ -6,10 +6,12 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Lists as facts what became of nodes that were offline, restored, late or new, such as that they caught up. A <see cref="FateText"/> is a group of nodes with the same kind of event and the same ending.</summary>
+/// <summary>Lists as facts what became of nodes that were offline, restored, late or new, such as that they caught up.
+/// A <see cref="FateText"/> is a group of nodes with the same kind of event and the same ending.</summary>
 internal static class FateFacts
 {
-    /// <summary>Times to catch up are alike within this factor, as they vary much with when a node asks for blocks.</summary>
+    /// <summary>Times to catch up are alike within this factor, as they vary much with when a node asks for
+    /// blocks.</summary>
     private const double CatchUpFactor = 2;
 
     /// <summary>With more distinct endings of one kind of event, chance decides among them, so only the worst is
@@ -73,7 +75,8 @@ internal static class FateFacts
         {
             Most = " last",
 
-            // This size serves only for grading. It has a floor, as shorter times do not differ in any way that matters.
+            // This size serves only for grading. It has a floor, as shorter times do not differ in any way that
+            // matters.
             Size = text.LongestCatchUp is { } seconds
                 ? FormattedValue.Duration(Math.Max(seconds, Stall.ShortestReported.TotalSeconds / CatchUpFactor))
                 : null,

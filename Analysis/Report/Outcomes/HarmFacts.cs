@@ -30,7 +30,8 @@ internal sealed class HarmFacts(Outcomes outcomes)
         .Concat(Fact.Graded(ListStalls().Select(Describe), HarmFindings.SizeFactor))
         .OrderBy(fact => fact.Rank);
 
-    /// <summary>Counts the transactions that stayed unsealed, where no finding does. That on a halt or an overload explains them, but does not say how many there are.</summary>
+    /// <summary>Counts the transactions that stayed unsealed, where no finding does. That on a halt or an overload
+    /// explains them, but does not say how many there are.</summary>
     private IEnumerable<Fact> ListUnsealed() => Fact.Graded(
         from sample in result.Samples
         let runs = sample.Runs.Where(run => run.Health?.LongestWaits?.Overdue > 0).ToArray()
@@ -111,7 +112,9 @@ internal sealed class HarmFacts(Outcomes outcomes)
         return fact with { Size = nodes, Sequel = Sequel.Aside($"{nodes} {Strings.NodesOf(role.Role)}{mean}") };
     }
 
-    /// <summary>The rate of diverged rejoins, if it is worth reporting: some diverged, and there are more rejoins than runs. Null also if the study reports the risk per exposed start instead, which does not depend on the window.</summary>
+    /// <summary>The rate of diverged rejoins, if it is worth reporting: some diverged, and there are more rejoins than
+    /// runs. Null also if the study reports the risk per exposed start instead, which does not depend on the
+    /// window.</summary>
     public static CountedRate? FindRejoins(ScenarioResult result, DivergenceArm arm)
     {
         CountedRate rejoins = CountedRate.Of(RateMetrics.Rejoin.Metric.Name)!;
@@ -144,7 +147,9 @@ internal sealed class HarmFacts(Outcomes outcomes)
         (stalls.Stage, stalls.IsPlanned) == (other.Stage, other.IsPlanned)
         && HarmFindings.SizeFactor * stalls.Size.Value >= other.Size.Value;
 
-    /// <summary>A sample's stalls to report, the longest first: its longest stall, its longest planned pause, and stalls of half a minute or more that have another cause. Those under half as long as the longest are left out.</summary>
+    /// <summary>A sample's stalls to report, the longest first: its longest stall, its longest planned pause, and
+    /// stalls of half a minute or more that have another cause. Those under half as long as the longest are left
+    /// out.</summary>
     private IEnumerable<StageStalls> ChooseStalls(ScopedRuns sample)
     {
         StageStalls[] all = [.. StageStalls.Find(sample)];
@@ -159,7 +164,8 @@ internal sealed class HarmFacts(Outcomes outcomes)
             stage.IsPlanned ? null : (StallCause?)(stage.Longest.Cause?.Cause ?? default);
     }
 
-    /// <summary>Replaces a stall of execution with the stall of sealing that has the same cause, if any, as that is what clients notice. Runs list it under either stage, depending on whether it lasts a minute.</summary>
+    /// <summary>Replaces a stall of execution with the stall of sealing that has the same cause, if any, as that is
+    /// what clients notice. Runs list it under either stage, depending on whether it lasts a minute.</summary>
     private static StageStalls Downstream(StageStalls stalls, StageStalls[] all) =>
         stalls.Stage is not StalledStage.Execution ? stalls : all.FirstOrDefault(other =>
             other is { Stage: StalledStage.Sealing, Longest.IsHalt: false } && other.IsPlanned == stalls.IsPlanned

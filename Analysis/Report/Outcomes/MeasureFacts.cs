@@ -56,7 +56,8 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             "the return to schedule", " took longest", time => Say($"the return to schedule took {time}"))
         .Select(MarkIfUnfinished).Select(fact => fact with { IsMinor = waits.Finality is not null });
 
-    /// <summary>Gives the sets in which no run returned to schedule one clause and the worst grade. Their times only say how soon the runs ended.</summary>
+    /// <summary>Gives the sets in which no run returned to schedule one clause and the worst grade. Their times only
+    /// say how soon the runs ended.</summary>
     private Fact MarkIfUnfinished(Fact recovery)
     {
         bool isUnfinished = result.Samples.First(sample => sample.Scope == recovery.Scope).Runs
@@ -66,7 +67,9 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             : recovery with { Grade = recovery.Grade + 1 };
     }
 
-    /// <summary>Chooses the facts on client latency from the medians, the tails (the longest waits) and any lasting changes. The median and the tail share a clause if all sets are alike. Otherwise each is reported only where it adds something to the other, or to a stall.</summary>
+    /// <summary>Chooses the facts on client latency from the medians, the tails (the longest waits) and any lasting
+    /// changes. The median and the tail share a clause if all sets are alike. Otherwise each is reported only where it
+    /// adds something to the other, or to a stall.</summary>
     private IEnumerable<Fact> ListWaits()
     {
         if (waits.Median is not { DisplayName: var latencyName } median) return [];
@@ -132,13 +135,15 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         tail.Censoring is Statistics.CensoringKind.None && tail.Value < TransactionTimes.Horizon.TotalSeconds
         && tail.Value < RunDelays.TypicalTail * ClientWaits.ReadTypical(sample, waits.Median)?.Median.Value;
 
-    /// <summary>The metric that would judge a tail: the count of slow transactions if there are any, else the p99.</summary>
+    /// <summary>The metric that would judge a tail: the count of slow transactions if there are any, else the
+    /// p99.</summary>
     private string NameMetric(FormattedValue tail) =>
         waits.HasLongest && tail.Value > TransactionTimes.Horizon.TotalSeconds
             ? TransactionHarm.Slow.Name
             : waits.Tail!.Name;
 
-    /// <summary>The counts of slow transactions, if they differ. They may, even if the longest waits are alike.</summary>
+    /// <summary>The counts of slow transactions, if they differ. They may, even if the longest waits are
+    /// alike.</summary>
     private Fact[] ListSlow()
     {
         Fact[] slow = [.. Fact.Graded(
@@ -169,7 +174,8 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         { Size = share, Metric = FinalizedChain.LostViews.Name },
         CountFactor);
 
-    /// <summary>The shares of views with a local timeout, if they differ. A timeout need not fail its view, but shows how little slack is left.</summary>
+    /// <summary>The shares of views with a local timeout, if they differ. A timeout need not fail its view, but shows
+    /// how little slack is left.</summary>
     private Fact[] ListTimeouts()
     {
         Fact[] timeouts = [.. Fact.Graded(
@@ -191,7 +197,8 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             ? new FormattedValue(perThousand.Value / 1000, Notation.WholePercent, perThousand.Censoring)
             : null;
 
-    /// <summary>Says for each sample that the next epoch started, and how far an epoch's end missed its target.</summary>
+    /// <summary>Says for each sample that the next epoch started, and how far an epoch's end missed its
+    /// target.</summary>
     private IEnumerable<Fact> ListSwitchovers()
     {
         TypicalTime[] ends = progress.EpochEnds;

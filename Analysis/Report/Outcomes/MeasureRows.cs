@@ -22,7 +22,8 @@ internal sealed class MeasureRows(ScenarioResult result)
 
     private IEnumerable<Measurement> Runs => result.Samples.SelectMany(sample => sample.Runs);
 
-    /// <summary>The rows. With a verdict, only harms get one. Then, and in a table of many sets, a row in which nothing happened is left out.</summary>
+    /// <summary>The rows. With a verdict, only harms get one. Then, and in a table of many sets, a row in which nothing
+    /// happened is left out.</summary>
     public IEnumerable<OutcomeRow> List()
     {
         bool keepsEmpty = !result.AsksVerdict && result.Samples.Count <= OutcomeTable.MaxColumns;
@@ -100,7 +101,8 @@ internal sealed class MeasureRows(ScenarioResult result)
         yield return CountRow("Lost transactions", LostEvent, run => run.Health!.Fates!.Lost);
     }
 
-    /// <summary>A row with the worst run's count of some transactions. A run with a <c>Clock</c> is time-compressed. That shortens the outages in which clients send transactions, so its count is a lower bound.</summary>
+    /// <summary>A row with the worst run's count of some transactions. A run with a <c>Clock</c> is time-compressed.
+    /// That shortens the outages in which clients send transactions, so its count is a lower bound.</summary>
     private OutcomeRow CountRow(string label, string eventName, Func<Measurement, double?> count)
     {
         var cells =

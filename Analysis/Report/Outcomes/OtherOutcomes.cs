@@ -6,7 +6,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The rules for outcomes that the Answer and "What happened" report like findings, but that have no code in result.json and change no exit code.</summary>
+/// <summary>The rules for outcomes that the Answer and "What happened" report like findings, but that have no code in
+/// result.json and change no exit code.</summary>
 internal static class OtherOutcomes
 {
     public static readonly FindingRule HeldRollout = Rule("A rollout did not finish", HeldRolloutText.Detect) with

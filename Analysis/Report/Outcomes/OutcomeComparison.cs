@@ -3,7 +3,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Sorts the facts of a result into those that all sets and conditions share, and those that differ. A fact with a rank is a harm, and a fatal harm is a fork, a halt or a divergence.</summary>
+/// <summary>Sorts the facts of a result into those that all sets and conditions share, and those that differ. A fact
+/// with a rank is a harm, and a fatal harm is a fork, a halt or a divergence.</summary>
 internal sealed class OutcomeComparison
 {
     /// <summary>Compares all facts, for a file that asks for no verdict.</summary>
@@ -68,7 +69,8 @@ internal sealed class OutcomeComparison
         .Where(fact => Scopes.Any(other => other.Set != fact.Scope.Set))
         .Select(fact => fact.Metric).FirstOrDefault(metric => metric is not null);
 
-    /// <summary>Whether alike facts would only distract from a fatal one: they are no harm and were not asked for, or are stalls of under a minute.</summary>
+    /// <summary>Whether alike facts would only distract from a fatal one: they are no harm and were not asked for, or
+    /// are stalls of under a minute.</summary>
     public static bool IsSlight(params Fact[] alike) => alike[0] is { Rank: null, IsRequested: false }
         || (alike[0].Rank is OutcomeRank.Stall && alike.All(stall => stall.Size!.Value < RunStall.Minute));
 

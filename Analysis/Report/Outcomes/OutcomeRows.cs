@@ -38,7 +38,8 @@ internal sealed class OutcomeRows(Outcomes outcomes)
 
     private readonly ScenarioResult result = outcomes.Result;
 
-    /// <summary>The number of runs in each set and condition, as each of its findings counted them. That includes runs without a measurement.</summary>
+    /// <summary>The number of runs in each set and condition, as each of its findings counted them. That includes runs
+    /// without a measurement.</summary>
     private ILookup<FindingScope, int> Totals => field ??= outcomes.All.Where(finding => finding.CountsRuns)
         .SelectMany(outcome => outcome.Occurrences)
         .ToLookup(occurrence => result.AsSampled(occurrence.Scope), occurrence => occurrence.Evidence.OfRuns!.Value);
@@ -103,11 +104,13 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     private IReadOnlyList<Measurement> RunsOf(FindingScope scope) =>
         result.SamplesOf(scope.Set!).FirstOrDefault(sample => sample.Scope == scope)?.Runs ?? [];
 
-    /// <summary>Whether the scope's runs would have shown the outcome. One that violated an invariant shows no other.</summary>
+    /// <summary>Whether the scope's runs would have shown the outcome. One that violated an invariant shows no
+    /// other.</summary>
     private bool CanShow(FindingGroup outcome, FindingScope scope) =>
         JudgedRuns(outcome, scope) > 0 && RunsOf(scope).All(outcome.Rule.CanShow);
 
-    /// <summary>The runs that could have an outcome. For an error or a halt, runs without a measurement count too.</summary>
+    /// <summary>The runs that could have an outcome. For an error or a halt, runs without a measurement count
+    /// too.</summary>
     private int JudgedRuns(FindingGroup outcome, FindingScope scope) =>
         outcome is { Severity: FindingSeverity.Error } or { Rule.Rank: OutcomeRank.Halt }
             ? Totals[scope].Append(RunsOf(scope).Count).Max()

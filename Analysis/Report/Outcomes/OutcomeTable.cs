@@ -91,7 +91,8 @@ internal sealed class OutcomeTable(Outcomes outcomes)
             (row.IsPart ? "… " : "") + row.Label, [.. table.Columns.Select(column => column.Cells[i])]))],
     };
 
-    /// <summary>A column's heading as a row's label. Sets with over two factors are grouped by the first, which keeps their labels short.</summary>
+    /// <summary>A column's heading as a row's label. Sets with over two factors are grouped by the first, which keeps
+    /// their labels short.</summary>
     private KeyRow RowOf(KeyColumn column, FindingScope scope) =>
         column.Group is "" && result is { Sets.Count: > 1, Curve: null }
         && SweepLabels.PartsOf(result, scope.Set!) is { Length: > 2 } parts
@@ -123,7 +124,8 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         return result.Curve is null ? SweepLabels.InFull(result, set!) : levels.Name(set!);
     }
 
-    /// <summary>The level that names a set of a sweep, as in the Answer. Null for other sets, and with a verdict, which chooses sets by name.</summary>
+    /// <summary>The level that names a set of a sweep, as in the Answer. Null for other sets, and with a verdict, which
+    /// chooses sets by name.</summary>
     private FactorLevel? FindLevel(string set) =>
         result.AsksVerdict || result.Sets.Count == 1 ? null : new LevelNames(result).LevelOf(set);
 

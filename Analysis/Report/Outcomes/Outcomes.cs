@@ -92,7 +92,8 @@ internal sealed class Outcomes
         return !isAffected && rules.All(rule => sample.Runs.All(run => IsKnownAbsent(run, rule)));
     }
 
-    /// <summary>The divergence rates of a set and condition; null for none. A grid's sets go by their arms' names.</summary>
+    /// <summary>The divergence rates of a set and condition; null for none. A grid's sets go by their arms'
+    /// names.</summary>
     public static DivergenceArm? FindArm(ScenarioResult result, FindingScope scope) =>
         PrintedRates.ArmOf(result, scope.Set!, scope.Condition ?? result.Conditions[0])
         ?? result.Divergence?.Arms.FirstOrDefault(arm => arm.Name == scope.Set);

@@ -26,7 +26,8 @@ internal sealed class PlanProgress(ScenarioResult result)
     public TypicalTime[] EpochEnds =>
         Read((_, run) => HasRealTimes(run) && EndsEpoch(run), Metrics.EpochEnds.Error.Name);
 
-    /// <summary>How long it took to return to the epoch's schedule; empty unless some set clearly had to, and did.</summary>
+    /// <summary>How long it took to return to the epoch's schedule; empty unless some set clearly had to, and
+    /// did.</summary>
     public TypicalTime[] ScheduleRecoveries
     {
         get
@@ -40,7 +41,8 @@ internal sealed class PlanProgress(ScenarioResult result)
     /// <summary>How long the backlog of a burst outlasted it.</summary>
     public TypicalTime[] BurstRecoveries => Read((_, run) => HasRealTimes(run), LoadObserver.RecoveryTime.Name);
 
-    /// <summary>Counts a run's epoch switchovers. Those before a rollout are left out: they do not test the new software.</summary>
+    /// <summary>Counts a run's epoch switchovers. Those before a rollout are left out: they do not test the new
+    /// software.</summary>
     public static int CountSwitchovers(Measurement run) =>
         ListRollouts(run).FirstOrDefault() is { } rollout && run.Divergence is { } upgrade
             ? upgrade.Switchovers.Count(time => time > rollout.From)
@@ -78,7 +80,8 @@ internal sealed class PlanProgress(ScenarioResult result)
             problem.Kind is ProblemKind.NodesDueBack
             && (problem.Set, problem.Condition) == (sample.Scope.Set, sample.Scope.Condition));
 
-    /// <summary>Whether all changes of a run's upgrade passed an agreed height. If nodes switch at their own times, the network's majority is the reference, and there is no activation.</summary>
+    /// <summary>Whether all changes of a run's upgrade passed an agreed height. If nodes switch at their own times, the
+    /// network's majority is the reference, and there is no activation.</summary>
     private bool Activates(ScopedRuns sample, Measurement run) =>
         run.Upgrade?.Changes is [_, ..] changes && changes.All(change => change.PassedAt is not null)
         && Outcomes.FindArm(result, sample.Scope) is { HasNetworkReference: false };

@@ -5,8 +5,10 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Words the outcomes that differ between sets: an opening sentence on the most severe difference, and then a
 /// line for each set and condition. It remembers what it has written, so that later lines do not repeat it.</summary>
-/// <remarks>A scope is one set under one condition. A fact with a rank is a harm, and a fatal harm is a fork, a halt or a divergence.</remarks>
-/// <param name="absences">Words the harms that a set lacks. Null after a verdict, where only sets with facts get a line.</param>
+/// <remarks>A scope is one set under one condition. A fact with a rank is a harm, and a fatal harm is a fork, a halt or
+/// a divergence.</remarks>
+/// <param name="absences">Words the harms that a set lacks. Null after a verdict, where only sets with facts get a
+/// line.</param>
 internal sealed class SetLines(OutcomeComparison comparison, Places places, AbsentHarms? absences)
 {
     /// <summary>The maximum number of lesser harms and measures in one line.</summary>
@@ -182,7 +184,8 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
             Denial(scope) + string.Join('\n', facts[scope].Select(fact => fact.Likeness));
     }
 
-    /// <summary>Of too many lines, keeps the most severe, one for each kind of fork or halt, and those of the recommended sets.</summary>
+    /// <summary>Of too many lines, keeps the most severe, one for each kind of fork or halt, and those of the
+    /// recommended sets.</summary>
     private IEnumerable<List<FindingScope>> Choose(List<FindingScope>[] lines, ILookup<FindingScope, Fact> facts)
     {
         if (lines.Length <= MaxLines + 1) return lines;

@@ -17,7 +17,8 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric,
     /// <summary>About the equivalence margin of a latency, as a share.</summary>
     private const double MinPairedChange = 0.02;
 
-    /// <summary>The median of a metric, or of a computed value; null unless at least half of the seeds have one.</summary>
+    /// <summary>The median of a metric, or of a computed value; null unless at least half of the seeds have
+    /// one.</summary>
     public static TypicalTime? Read(ScopedRuns sample, string metric, Func<Measurement, CensoredValue?>? valueOf = null)
     {
         valueOf ??= run => CensoredValues.Find(run, metric);
@@ -34,7 +35,8 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric,
             values.ToDictionary(value => value.Key, value => value.Value.Value));
     }
 
-    /// <summary>Whether it is clearly longer than another: all its runs are longer than all of the other's, or the CI of the paired change lies above <see cref="MinPairedChange"/>.</summary>
+    /// <summary>Whether it is clearly longer than another: all its runs are longer than all of the other's, or the CI
+    /// of the paired change lies above <see cref="MinPairedChange"/>.</summary>
     public bool Exceeds(TypicalTime other)
     {
         if (Median.Value <= other.Median.Value || Median.Words.Equals(other.Median.Words)) return false;

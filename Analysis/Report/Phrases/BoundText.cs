@@ -7,7 +7,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words the value and verdict of a bound, for the answer and for a check's reports. A bound is an entry under <c>expect</c> or <c>limits</c>. With <c>than</c>, it bounds the paired difference from a reference set. An unknown verdict has a reason and a remedy.</summary>
+/// <summary>Words the value and verdict of a bound, for the answer and for a check's reports. A bound is an entry under
+/// <c>expect</c> or <c>limits</c>. With <c>than</c>, it bounds the paired difference from a reference set. An unknown
+/// verdict has a reason and a remedy.</summary>
 internal static class BoundText
 {
     public const string Endless = "the percentile falls on refused or lost transactions";
@@ -21,7 +23,8 @@ internal static class BoundText
     public static string Name(BoundResult bound) =>
         (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound + When(bound);
 
-    /// <summary>The period in which disturbed runs were judged, as in <c> in the worst two minutes</c>; empty for undisturbed runs.</summary>
+    /// <summary>The period in which disturbed runs were judged, as in <c> in the worst two minutes</c>; empty for
+    /// undisturbed runs.</summary>
     public static string When(BoundResult bound)
     {
         Measurement[] runs = [.. bound.Check.Runs.Select(check => check.Run).OfType<Measurement>()];

@@ -172,7 +172,8 @@ internal static class ContrastText
             : step;
     }
 
-    /// <summary>Drops "better" and "worse" from the block rate, which has no good direction unless the scenario asks for one. Other comparisons stay.</summary>
+    /// <summary>Drops "better" and "worse" from the block rate, which has no good direction unless the scenario asks
+    /// for one. Other comparisons stay.</summary>
     private static Contrast AsReported(Contrast change) =>
         !change.IsPrimary && change.Metric == BlockRate.Rate.Name ? change.Undirected : change;
 

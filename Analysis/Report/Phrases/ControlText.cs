@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Names the control of a scenario with one set: the same seeds, run without the faults and other mishaps.</summary>
+/// <summary>Names the control of a scenario with one set: the same seeds, run without the faults and other
+/// mishaps.</summary>
 internal static class ControlText
 {
     /// <summary>The control's name as a set. No user's set can begin with a parenthesis.</summary>

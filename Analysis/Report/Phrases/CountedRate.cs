@@ -39,7 +39,8 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
         return new CountedRate(metric, $"{NodesOf(rate.Role)}{among} diverged", rate.Noun);
     }
 
-    /// <summary>An arm's events and total; null if the total is 0. If the arm cannot diverge, nothing counts as censored.</summary>
+    /// <summary>An arm's events and total; null if the total is 0. If the arm cannot diverge, nothing counts as
+    /// censored.</summary>
     public Frequency? In(DivergenceArm arm)
     {
         if (PrintedRates.CountOf(arm, Metric) is not { Total: > 0 } count) return null;

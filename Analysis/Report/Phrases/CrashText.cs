@@ -20,7 +20,8 @@ internal static class CrashText
         runs.SelectMany(CrashLoops.FindAll).Select(crashes => crashes.Cause).Distinct().ToArray() is [var only]
             ? $" {Reason(only)}" : "";
 
-    /// <summary>The commonest reason why nodes are stuck, after a comma: the error on which they exit, or else the start after which they got stuck. Null if unknown.</summary>
+    /// <summary>The commonest reason why nodes are stuck, after a comma: the error on which they exit, or else the
+    /// start after which they got stuck. Null if unknown.</summary>
     public static string? WhyStuck(IEnumerable<Measurement> runs)
     {
         IEnumerable<string> reasons =

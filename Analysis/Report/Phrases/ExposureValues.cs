@@ -5,7 +5,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Formats the execution nodes that diverge per upgrade, their exposed starts, and the risk of those. A start is exposed if the node then executes blocks with the wrong software version.</summary>
+/// <summary>Formats the execution nodes that diverge per upgrade, their exposed starts, and the risk of those. A start
+/// is exposed if the node then executes blocks with the wrong software version.</summary>
 internal static class ExposureValues
 {
     /// <summary>A mean count per upgrade, for a narrow cell.</summary>
@@ -23,7 +24,8 @@ internal static class ExposureValues
         return counts is [var nodes] ? nodes : null;
     }
 
-    /// <summary>The metric that answers print for a given one: the number of diverged execution nodes instead of their share, if all arms have equally many. Any other metric stays.</summary>
+    /// <summary>The metric that answers print for a given one: the number of diverged execution nodes instead of their
+    /// share, if all arms have equally many. Any other metric stays.</summary>
     public static string ForDisplay(ScenarioResult result, string metric) =>
         IsShare(metric) && CommonNodes(result.Divergence) is not null ? ExposureMetrics.Diverged.Name : metric;
 

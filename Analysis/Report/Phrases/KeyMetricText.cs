@@ -23,7 +23,8 @@ internal static class KeyMetricText
         _ => null,
     };
 
-    /// <summary>A cell on whether a set keeps the epoch's schedule, such as <c>on time</c>, <c>12% late (mean)</c> or <c>halts in 2 of 10</c>.</summary>
+    /// <summary>A cell on whether a set keeps the epoch's schedule, such as <c>on time</c>, <c>12% late (mean)</c> or
+    /// <c>halts in 2 of 10</c>.</summary>
     public static RichText Schedule(ScenarioResult result, string set, string condition)
     {
         Measurement[] runs = RunsOf(result, set, condition);

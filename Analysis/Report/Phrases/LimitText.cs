@@ -77,7 +77,8 @@ internal static class LimitText
     /// <summary>Advice on how to confirm the limits.</summary>
     public static string Advice(ScenarioResult result)
     {
-        // Take each set's first cause, and of those the last in the enum's order. That is a lack of seeds only if some set lacks nothing else.
+        // Take each set's first cause, and of those the last in the enum's order. That is a lack of seeds only if some
+        // set lacks nothing else.
         BoundResult? open = result.Bounds.Where(bound => bound is { Key: BoundKey.Limits, Cause: not null })
             .GroupBy(bound => bound.Set).Select(set => set.MinBy(bound => bound.Cause)!).MaxBy(bound => bound.Cause);
         return open is null ? "add seeds, or lengthen the runs" : BoundText.Remedy(open);
@@ -152,7 +153,9 @@ internal static class LimitText
 
     public static string Cell(SetStanding set, bool isShort) => Cell([.. LimitResult.FindAll(set)], isShort);
 
-    /// <summary>A predicate such as <c>remains, but no limit applies to it</c>, for a last remaining set that is exempt from a limit which rules out a rival. Null if every such limit applies to it, or uses it as the reference.</summary>
+    /// <summary>A predicate such as <c>remains, but no limit applies to it</c>, for a last remaining set that is exempt
+    /// from a limit which rules out a rival. Null if every such limit applies to it, or uses it as the
+    /// reference.</summary>
     public static string? Exemption(ScenarioResult result, Decision decision, string set)
     {
         BoundResult[] limits = [.. result.Bounds.Where(bound => bound.Key is BoundKey.Limits)];

@@ -6,7 +6,8 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says how the network copes with a burst of load: its backlog, its recovery and the transactions lost.</summary>
+/// <summary>Says how the network copes with a burst of load: its backlog, its recovery and the transactions
+/// lost.</summary>
 internal static class LoadText
 {
     private static readonly Notation Counted = new("", count => FormattableString.Invariant($"{count:0.#}"));

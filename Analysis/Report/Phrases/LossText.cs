@@ -14,7 +14,8 @@ internal static class LossText
 
     public static bool HasLoss(Measurement run) => run is { Health.Fates.Failed: > 0, ForkedSince: null };
 
-    /// <summary>For instance <c>5 of 900 transactions were lost, as consensus nodes went offline</c>: the worst run's count and the commonest reason. At least one run must have a loss.</summary>
+    /// <summary>For instance <c>5 of 900 transactions were lost, as consensus nodes went offline</c>: the worst run's
+    /// count and the commonest reason. At least one run must have a loss.</summary>
     public static string Clause(IEnumerable<Measurement> runs) => Amount(runs) + Reason(runs);
 
     public static string Amount(IEnumerable<Measurement> runs)
@@ -46,7 +47,8 @@ internal static class LossText
     public static bool HasFailedScripts(Measurement run) =>
         run.ForkedSince is null && run[DivergenceMetrics.ScriptsRefused.Name] > 0;
 
-    /// <summary>A run's failed scripts. Under time compression (the run has a <c>Clock</c>) this is a lower bound, as that shortens the outages in which clients send scripts.</summary>
+    /// <summary>A run's failed scripts. Under time compression (the run has a <c>Clock</c>) this is a lower bound, as
+    /// that shortens the outages in which clients send scripts.</summary>
     public static FormattedValue CountFailedScripts(Measurement run) => new(
         run[DivergenceMetrics.ScriptsRefused.Name]!.Value, Notation.Count,
         run.Clock is null ? CensoringKind.None : CensoringKind.AtLeast);

@@ -7,7 +7,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Formats values of one metric with a common number of decimals: enough for three significant digits of the values and two of their difference, but at most the metric's own decimals. It also gives the metric's labels. The static members are phrases that many reports share, such as the name of a condition.</summary>
+/// <summary>Formats values of one metric with a common number of decimals: enough for three significant digits of the
+/// values and two of their difference, but at most the metric's own decimals. It also gives the metric's labels. The
+/// static members are phrases that many reports share, such as the name of a condition.</summary>
 internal sealed class MetricFormatter
 {
     private static readonly HashSet<string> Prepositions =

@@ -7,7 +7,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Phrases on a study's networks: their size over all sets and conditions, and the effects of their links.</summary>
+/// <summary>Phrases on a study's networks: their size over all sets and conditions, and the effects of their
+/// links.</summary>
 internal static class NetworkText
 {
     public const string SlowerIsNoGain = "A lower finality latency on a slower network is no gain: leaders fill "

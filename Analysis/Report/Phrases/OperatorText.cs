@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Sentences on operators whose consensus nodes weigh so much that the quorum is lost if one operator is late. The plan and the report's finding both print them.</summary>
+/// <summary>Sentences on operators whose consensus nodes weigh so much that the quorum is lost if one operator is late.
+/// The plan and the report's finding both print them.</summary>
 internal static class OperatorText
 {
     /// <summary>Names the operators, and says how often they are late in some sets.</summary>

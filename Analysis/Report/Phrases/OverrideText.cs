@@ -3,14 +3,16 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words the warning that a set's own value overrides a condition or assumption, which so is not tested for that set.</summary>
+/// <summary>Words the warning that a set's own value overrides a condition or assumption, which so is not tested for
+/// that set.</summary>
 internal static class OverrideText
 {
     public const string Code = "override-cancelled";
 
     public const int MaxNamed = 4;
 
-    /// <summary>One sentence for the conditions that the same sets override with the same keys, and then the remedy.</summary>
+    /// <summary>One sentence for the conditions that the same sets override with the same keys, and then the
+    /// remedy.</summary>
     public static RichText Say(IEnumerable<CancelledOverride> all)
     {
         IEnumerable<string> sentences =

@@ -20,7 +20,8 @@ internal static class RiskText
     /// <summary>A risk with two significant digits, which never reads as impossible or certain.</summary>
     public static RichText Percent(double risk) => risk > 0.99 ? "over 99%" : Notation.Computed.Text(risk);
 
-    /// <summary>The text of a mark: how many simulated starts of a bin diverged, and what the formula predicts.</summary>
+    /// <summary>The text of a mark: how many simulated starts of a bin diverged, and what the formula
+    /// predicts.</summary>
     public static string Story(RiskCurve curve, RiskBin bin) =>
         Invariant($"{(bin.Censored > 0 ? "At least " : "")}{bin.Diverged.Events} of ")
         + $"{Strings.Count(bin.Diverged.Total, "exposed start")} diverged, at a median of "

@@ -43,7 +43,8 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     /// <summary>sh, bash and zsh.</summary>
     public static ShellQuoting Posix { get; } = new([PosixBare, PosixQuoted]);
 
-    /// <summary>PowerShell 7 on Linux and macOS. It takes single quotes for a word without apostrophes or line breaks.</summary>
+    /// <summary>PowerShell 7 on Linux and macOS. It takes single quotes for a word without apostrophes or line
+    /// breaks.</summary>
     public static ShellQuoting UnixPowerShell { get; } =
         new([Bare, new($@"[{Apostrophes}\r\n]", "'"), PowerShellQuoted]);
 
@@ -71,7 +72,8 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
             QuotedPercentSigns),
     ]);
 
-    /// <summary>Git Bash, and other POSIX shells on Windows. It takes double quotes for a word in which they would expand or unescape nothing.</summary>
+    /// <summary>Git Bash, and other POSIX shells on Windows. It takes double quotes for a word in which they would
+    /// expand or unescape nothing.</summary>
     public static ShellQuoting GitBash { get; } = new([Bare, new(@"[""$`!\r\n]|\\\\|\\$", "\""), PosixQuoted]);
 
     /// <summary>The shell that started this process.</summary>

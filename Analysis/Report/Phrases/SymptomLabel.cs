@@ -36,7 +36,8 @@ internal static class SymptomLabel
         result.SymptomsOf(set).Where(symptom => IsIn(result, symptom, condition))
             .Select(symptom => symptom with { Scope = symptom.Scope with { Condition = null } });
 
-    /// <summary>A chart's remark on a set: <c>not tested</c> if the set overrides the condition, or else its symptoms.</summary>
+    /// <summary>A chart's remark on a set: <c>not tested</c> if the set overrides the condition, or else its
+    /// symptoms.</summary>
     public static string Remark(ScenarioResult result, string set, string condition) =>
         result.IsCancelled(set, condition) ? ContrastText.NotTested : In(result, set, condition);
 

@@ -3,7 +3,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Chooses the words for unsealed transactions, by whether they were sealed late, not at all, or both. A run's <c>UnsealedShare</c> includes its <c>LateShare</c>.</summary>
+/// <summary>Chooses the words for unsealed transactions, by whether they were sealed late, not at all, or both. A run's
+/// <c>UnsealedShare</c> includes its <c>LateShare</c>.</summary>
 internal static class UnsealedText
 {
     /// <summary>A smaller share of a run's transactions does not show in a whole percentage.</summary>

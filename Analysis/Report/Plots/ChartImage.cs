@@ -3,7 +3,8 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>The base of the figures that draw a chart record of the HTML report. Lengths are in pixels, and a figure grows as high as its content needs.</summary>
+/// <summary>The base of the figures that draw a chart record of the HTML report. Lengths are in pixels, and a figure
+/// grows as high as its content needs.</summary>
 internal abstract record ChartImage : PlotImage
 {
     private protected const double Edge = 24, Gap = 30, Across = Width - 2 * Edge, Line = PlotCanvas.LineHeight;

@@ -79,7 +79,8 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
         return facet.Notes.Aggregate(end, (at, note) => canvas.Paragraph(note, edge, at, width, NodeGlyphs.Soft));
     }
 
-    /// <summary>Draws the horizontal axis, and returns where its title ends. A level is a number or a name. Names wrap, and a number that would overlap its neighbour is left out.</summary>
+    /// <summary>Draws the horizontal axis, and returns where its title ends. A level is a number or a name. Names wrap,
+    /// and a number that would overlap its neighbour is left out.</summary>
     private static double DrawLevels(PlotCanvas canvas, LevelAxis levels, Scale x, double bottom)
     {
         double free = 0, end = bottom, width = x.To - x.From;
@@ -101,7 +102,8 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
 
     private void DrawMarks(PlotCanvas canvas, Curves chart, Facet facet, LevelAxis levels, Scale x, Scale y)
     {
-        // At a named level, the series stand side by side. At a number they do not, as they would seem to have other values.
+        // At a named level, the series stand side by side. At a number they do not, as they would seem to have other
+        // values.
         double room = Math.Min(30, 0.6 * (x.To - x.From) / levels.Stops.Length / chart.Series.Count);
         var points = (from row in facet.Rows
                       let level = levels.IndexOf(row.Label)

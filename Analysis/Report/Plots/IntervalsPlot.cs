@@ -3,7 +3,8 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>A forest plot: each row has a label, an estimate with its interval, the value as text, and any badge. Facets (groups of rows) with the same axis share it, and axes with the same rows stand side by side.</summary>
+/// <summary>A forest plot: each row has a label, an estimate with its interval, the value as text, and any badge.
+/// Facets (groups of rows) with the same axis share it, and axes with the same rows stand side by side.</summary>
 internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
 {
     private const int MaxColumns = 3;

@@ -3,7 +3,8 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>A heat map over two swept inputs. The darker a cell, the fewer of its runs meet the map's outcome. Each cell also prints its values.</summary>
+/// <summary>A heat map over two swept inputs. The darker a cell, the fewer of its runs meet the map's outcome. Each
+/// cell also prints its values.</summary>
 internal sealed record MapPlot(Map Chart) : ChartImage
 {
     internal override IEnumerable<string> Footnotes =>

@@ -3,7 +3,8 @@ using ScottPlot;
 namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>Draws a node's state with the shapes and the light theme of the HTML report's Replay tab.</summary>
-/// <param name="images">The software images that ran, from the lightest colour to the darkest; empty without an upgrade.</param>
+/// <param name="images">The software images that ran, from the lightest colour to the darkest; empty without an
+/// upgrade.</param>
 internal sealed class NodeGlyphs(PlotCanvas canvas, string[] images)
 {
     public static readonly Color Ink = Color.FromHex("#1b2330"), Soft = Color.FromHex("#545f70"),

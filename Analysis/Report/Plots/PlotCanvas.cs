@@ -16,7 +16,9 @@ internal sealed class PlotCanvas(Plot plot)
     /// <summary>No other line has these widths, so that tests can tell marks and whiskers by them.</summary>
     public const float MarkOutline = 2.25f, WhiskerWidth = 2.75f;
 
-    /// <summary>Square, circle, diamond and two triangles as in the HTML report, then three stars. Each is a polygon, turned by a share of the angle between two corners. Every second corner lies at the waist's share of the radius.</summary>
+    /// <summary>Square, circle, diamond and two triangles as in the HTML report, then three stars. Each is a polygon,
+    /// turned by a share of the angle between two corners. Every second corner lies at the waist's share of the
+    /// radius.</summary>
     private static readonly (int Corners, double Turn, double Radius, double Waist)[] Markers =
     [
         (4, 0.5, 11, 1), (16, 0, 9, 1), (4, 0, 11, 1), (3, 0, 12, 1), (3, 0.5, 12, 1), (10, 0, 13, 0.45),
@@ -25,7 +27,8 @@ internal sealed class PlotCanvas(Plot plot)
 
     public static Color ColorOf(int series) => SetStyle.Of(StyleOf(series)).Color;
 
-    /// <summary>The index of a series' style. Sets count from 0 upwards, and other series from -1 downwards. No figure has both, so they share their styles.</summary>
+    /// <summary>The index of a series' style. Sets count from 0 upwards, and other series from -1 downwards. No figure
+    /// has both, so they share their styles.</summary>
     private static int StyleOf(int series) => series < 0 ? -series - 1 : series;
 
     public static double WidthOf(string text) => EmbeddedFont.WidthOf(text, TextSize);

@@ -24,13 +24,15 @@ internal abstract record PlotImage
     /// <summary>The caption's explanations of signs.</summary>
     internal virtual IEnumerable<string> Footnotes => [];
 
-    /// <summary>Draws the plot, with the heading above it and a caption that describes the sets and explains the signs.</summary>
+    /// <summary>Draws the plot, with the heading above it and a caption that describes the sets and explains the
+    /// signs.</summary>
     public CaptionedPlot LayOut()
     {
         Plot plot = PlotFrame.Empty();
         int height = (int)Paint(new PlotCanvas(plot));
         IEnumerable<string> lines = plot.GetPlottables<ScottPlot.Plottables.Text>().Select(text => text.LabelText);
-        // The caption describes only the sets that the plot names. So join its texts, also where a name was wrapped after a hyphen.
+        // The caption describes only the sets that the plot names. So join its texts, also where a name was wrapped
+        // after a hyphen.
         string labels = string.Concat(lines.Select(line => line.EndsWith('-') ? line : $"{line} "));
         string notes = string.Join(' ', Footnotes.Union(Notes));
         return new CaptionedPlot(plot, height, Heading, [.. Descriptions?.Caption(labels) ?? [], notes]);
@@ -59,7 +61,8 @@ internal static partial class SvgIds
         });
     }
 
-    /// <summary>Matches an id such as <c>cl_1f</c> after <c> id="</c>, which defines it, or after <c>#</c>, which refers to it.</summary>
+    /// <summary>Matches an id such as <c>cl_1f</c> after <c> id="</c>, which defines it, or after <c>#</c>, which
+    /// refers to it.</summary>
     [GeneratedRegex("( id=\"|#)([a-z]+_[0-9a-f]+)(?=[\")])")]
     private static partial Regex Id();
 }

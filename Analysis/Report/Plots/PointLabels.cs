@@ -2,7 +2,9 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Puts each label of a panel in the nearest free place, with a leader line to its point. Lines and intervals are sampled into points, and the places on a grid are ranked by their distance and by the samples that they cover. All lengths are in pixels, and y grows downwards.</summary>
+/// <summary>Puts each label of a panel in the nearest free place, with a leader line to its point. Lines and intervals
+/// are sampled into points, and the places on a grid are ranked by their distance and by the samples that they cover.
+/// All lengths are in pixels, and y grows downwards.</summary>
 internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerable<(double X, double Y)> points)
 {
     private const double Clear = 14, MaxWidth = 420, NarrowWidth = 200;
@@ -136,7 +138,9 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
 
     private static double Length(double across, double up) => Math.Sqrt(across * across + up * up);
 
-    /// <summary>The sample of a line to label: far from other lines, near the band, and where the lines are in their usual order, as after a crossing the label would seem to be another line's. Of equally good ones, it is the nearest to the middle.</summary>
+    /// <summary>The sample of a line to label: far from other lines, near the band, and where the lines are in their
+    /// usual order, as after a crossing the label would seem to be another line's. Of equally good ones, it is the
+    /// nearest to the middle.</summary>
     private (double X, double Y) ClearestPoint(int line, int[] order, (double Highest, double Lowest) band)
     {
         int rank = Array.IndexOf(order, line);

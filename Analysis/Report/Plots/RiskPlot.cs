@@ -3,7 +3,8 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Plots the risk that a node diverges after a start with the wrong software version (an exposed start), against how far it is behind: the formula as a line, and the simulated starts as marks.</summary>
+/// <summary>Plots the risk that a node diverges after a start with the wrong software version (an exposed start),
+/// against how far it is behind: the formula as a line, and the simulated starts as marks.</summary>
 internal sealed record RiskPlot(RiskChart Chart) : ChartImage
 {
     private const double Rug = 18;

@@ -16,7 +16,8 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
 
     private const float Large = 30, Small = 19;
 
-    /// <summary>The moments to draw: the story's key event, the most important event before it, and the last one after it. Events within 1/30 of the run from the key event are left out.</summary>
+    /// <summary>The moments to draw: the story's key event, the most important event before it, and the last one after
+    /// it. Events within 1/30 of the run from the key event are left out.</summary>
     internal StoryEvent[] Moments
     {
         get
@@ -67,7 +68,8 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         return Math.Max(Width * 9 / 16, TimePlot.DrawPane(canvas, progress, (Edge, y, Width - 2 * Edge, height)));
     }
 
-    /// <summary>Draws a panel for each moment, and returns where the captions end. A panel has a block of nodes for each role, which a network partition splits into its sides.</summary>
+    /// <summary>Draws a panel for each moment, and returns where the captions end. A panel has a block of nodes for
+    /// each role, which a network partition splits into its sides.</summary>
     private double Panels(PlotCanvas canvas, NodeGlyphs glyphs, double top)
     {
         StoryEvent[] moments = Moments;

@@ -47,7 +47,8 @@ internal sealed class Scale
     public (double From, double To)? IntervalOf(Mark mark) =>
         mark is { Low: null, High: null } ? null : Between(mark.Low, mark.High);
 
-    /// <summary>Round values that are about some pixels apart. On a linear axis they move closer until there are two.</summary>
+    /// <summary>Round values that are about some pixels apart. On a linear axis they move closer until there are
+    /// two.</summary>
     public double[] Ticks(double apart)
     {
         for (double count = Math.Abs(To - From) / apart; ; count++)

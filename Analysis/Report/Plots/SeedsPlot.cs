@@ -3,7 +3,8 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>The figure on divergence: a square for each set and seed, coloured by the run's outcome. Below them, panes show the heights that one diverged node executed.</summary>
+/// <summary>The figure on divergence: a square for each set and seed, coloured by the run's outcome. Below them, panes
+/// show the heights that one diverged node executed.</summary>
 internal sealed record SeedsPlot(DivergencePicture Chart) : ChartImage
 {
     private const double Row = 42, PaneHeight = 460, MaxLabel = 420, MostText = 480;
@@ -53,7 +54,8 @@ internal sealed record SeedsPlot(DivergencePicture Chart) : ChartImage
         return Math.Max(y + Row, Math.Max(end, canvas.Paragraph(row.Text, right + 16, y + 3, texts)));
     }
 
-    /// <summary>Draws the square or bar of an outcome. A slash marks an incorrect seal, and a pause sign a halt.</summary>
+    /// <summary>Draws the square or bar of an outcome. A slash marks an incorrect seal, and a pause sign a
+    /// halt.</summary>
     private static void DrawRuns(PlotCanvas canvas, RunOutcome outcome, double x, double y, double width)
     {
         double bottom = y + Row - 4, middle = x + width / 2;

@@ -3,7 +3,8 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Draws charts of lines over time, with the labels beside the lines. A band is a shaded period, a zone is a shaded range of values, and a strip is a row of periods below the lines.</summary>
+/// <summary>Draws charts of lines over time, with the labels beside the lines. A band is a shaded period, a zone is a
+/// shaded range of values, and a strip is a row of periods below the lines.</summary>
 /// <param name="Charts">They stand one below the other.</param>
 internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Charts) : ChartImage
 {

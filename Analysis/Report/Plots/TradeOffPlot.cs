@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Scatter plots of the sets by two metrics, with a panel for each pair of metrics and each condition. Caveats and problems are listed below the panels.</summary>
+/// <summary>Scatter plots of the sets by two metrics, with a panel for each pair of metrics and each condition. Caveats
+/// and problems are listed below the panels.</summary>
 /// <param name="Charts">One for each pair of metrics; at least one.</param>
 internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
 {

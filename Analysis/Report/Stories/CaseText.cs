@@ -24,7 +24,8 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
         };
     }
 
-    /// <summary>The circumstances of a case: the kind of start, the image, and what triggered any bug. Nodes with the same text share an event.</summary>
+    /// <summary>The circumstances of a case: the kind of start, the image, and what triggered any bug. Nodes with the
+    /// same text share an event.</summary>
     public string Describe(DivergenceCase nodeCase)
     {
         BugTrigger? bug = nodeCase.Divergence?.Trigger;
@@ -46,7 +47,8 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
         return string.Join(", ", conditions);
     }
 
-    /// <summary>The circumstances of a node's last start, if that was refused; otherwise null. Such a start is in no case.</summary>
+    /// <summary>The circumstances of a node's last start, if that was refused; otherwise null. Such a start is in no
+    /// case.</summary>
     public string? RefusedStart(string node, RecordedTimeline timeline)
     {
         TimelineEvent last = timeline.Events.LastOrDefault(entry =>

@@ -3,7 +3,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The wording of the causes of stalls. A <see cref="Blocker"/> is a diagnosed cause with its block and nodes, and its <c>Row</c> has the texts for that cause.</summary>
+/// <summary>The wording of the causes of stalls. A <see cref="Blocker"/> is a diagnosed cause with its block and nodes,
+/// and its <c>Row</c> has the texts for that cause.</summary>
 internal static class CauseText
 {
     /// <summary>The cause as a noun phrase, for counts.</summary>

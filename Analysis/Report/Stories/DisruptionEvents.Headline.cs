@@ -7,7 +7,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <remarks>This part writes the headline: a few sentences on what went wrong in one run, and why. The fields, the events and the terms "disruption" and "main disruption" are in DisruptionEvents.cs.</remarks>
+/// <remarks>This part writes the headline: a few sentences on what went wrong in one run, and why. The fields, the
+/// events and the terms "disruption" and "main disruption" are in DisruptionEvents.cs.</remarks>
 internal sealed partial class DisruptionEvents
 {
     public string Headline => string.Join(' ', Outcomes()

@@ -9,7 +9,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A run's story on what went wrong: its disruptions, diverged and stuck nodes, and its end. A disruption is a period in which something blocked a stage of the pipeline. It is a stall only if that stage made no progress, and severe if it caused a symptom. DisruptionEvents.Headline.cs writes the headline.</summary>
+/// <summary>A run's story on what went wrong: its disruptions, diverged and stuck nodes, and its end. A disruption is a
+/// period in which something blocked a stage of the pipeline. It is a stall only if that stage made no progress, and
+/// severe if it caused a symptom. DisruptionEvents.Headline.cs writes the headline.</summary>
 internal sealed partial class DisruptionEvents(
     RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {

@@ -2,7 +2,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A kind of recurring event in a run's timeline, such as switchovers. If there are too many, the timeline lists the most important ones and counts the rest.</summary>
+/// <summary>A kind of recurring event in a run's timeline, such as switchovers. If there are too many, the timeline
+/// lists the most important ones and counts the rest.</summary>
 /// <param name="Plural">What its events are called when they are counted.</param>
 /// <param name="Max">Up to this many are told one by one.</param>
 /// <param name="IsPartial">Whether a run records only the largest, so that their number is a lower bound.</param>
@@ -16,7 +17,8 @@ internal sealed record EventSeries(string Plural, int Max = 3, bool IsPartial = 
         .Where(storyEvent => storyEvent.Series is not null).OrderBy(storyEvent => storyEvent.At)
         .GroupBy(storyEvent => storyEvent.Series!).SelectMany(same => same.Key.Rows(same, words));
 
-    /// <summary>Keeps the most important episodes, and replaces the others with one event that counts them. An episode is a lone event, or a start with its end.</summary>
+    /// <summary>Keeps the most important episodes, and replaces the others with one event that counts them. An episode
+    /// is a lone event, or a start with its end.</summary>
     private IEnumerable<StoryEvent> Rows(IEnumerable<StoryEvent> storyEvents, StoryWords words)
     {
         var events = storyEvents.GroupBy(storyEvent => storyEvent.Episode ?? storyEvent)

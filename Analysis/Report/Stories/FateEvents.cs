@@ -3,7 +3,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The events of a run's story on the fates of nodes that were offline, restored, late, new or leaving, and on missing beacon keys.</summary>
+/// <summary>The events of a run's story on the fates of nodes that were offline, restored, late, new or leaving, and on
+/// missing beacon keys.</summary>
 /// <remarks>Switchovers, divergences and stuck nodes have events of their own.</remarks>
 internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, StoryWords words)
 {
@@ -89,7 +90,8 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
     private string CatchUp(NodeFate[] same) => run.Clock is not null ? ""
         : FateText.CatchUp([.. same.Select(fate => fate.CatchUp?.TotalSeconds).OfType<double>()]).Text;
 
-    /// <summary>Events on missing beacon keys. A node that lacks those of several epochs for one reason has one event. The timeline stores the epoch as the value, and the reason as the block.</summary>
+    /// <summary>Events on missing beacon keys. A node that lacks those of several epochs for one reason has one event.
+    /// The timeline stores the epoch as the value, and the reason as the block.</summary>
     private IEnumerable<StoryEvent> Keyless() =>
         from ofNode in timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Keyless)
             .GroupBy(entry => (entry.Node, Why: (KeyLack)entry.Block))

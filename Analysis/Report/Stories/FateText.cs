@@ -149,7 +149,8 @@ internal sealed class FateText
         _ => null,
     };
 
-    /// <summary>The clause on joining or leaving the network. <c>SwitchedAt</c> is when the membership changed.</summary>
+    /// <summary>The clause on joining or leaving the network. <c>SwitchedAt</c> is when the membership
+    /// changed.</summary>
     private RichText? MembershipClause() => First switch
     {
         { Kind: FateKind.Joining, SwitchedAt: null } => "did not join",

@@ -4,7 +4,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Finds the injected outages that have no fixed time in the scenario, such as random ones. A run's timeline does not say why a node stopped, so these are the stops that last at least the planned length, and that no exit, restore or fault explains.</summary>
+/// <summary>Finds the injected outages that have no fixed time in the scenario, such as random ones. A run's timeline
+/// does not say why a node stopped, so these are the stops that last at least the planned length, and that no exit,
+/// restore or fault explains.</summary>
 internal static class InjectedOutages
 {
     /// <summary>The stop events with which these outages begin, in order of time.</summary>

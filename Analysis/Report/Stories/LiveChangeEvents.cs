@@ -4,7 +4,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The events of a run's story on live changes, which operators apply to running nodes with <c>set-config</c>: who got each, and who missed, refused or lost it.</summary>
+/// <summary>The events of a run's story on live changes, which operators apply to running nodes with <c>set-config</c>:
+/// who got each, and who missed, refused or lost it.</summary>
 internal static class LiveChangeEvents
 {
     public static IEnumerable<StoryEvent> Describe(RunSpec spec, RecordedTimeline timeline, StoryWords words) =>

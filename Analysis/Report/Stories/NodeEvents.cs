@@ -6,7 +6,9 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The events of a run's story on what nodes and their operators did.</summary>
-/// <remarks>Each entry of the timeline is either a decision of the operators, which becomes an event, or a node's <see cref="Step"/>. Equal steps share an event. An incident lasts from one response of the operators to the next.</remarks>
+/// <remarks>Each entry of the timeline is either a decision of the operators, which becomes an event, or a node's
+/// <see cref="Step"/>. Equal steps share an event. An incident lasts from one response of the operators to the
+/// next.</remarks>
 internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
     /// <summary>If a rollout has more waves than this, the full story groups its restarts by role instead.</summary>
@@ -256,7 +258,8 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
 
     private string Restart(int image) => $"restart on image {spec.Upgrade!.Images[image].Name}";
 
-    /// <summary>What a node does. Steps that differ only in their block are merged into one story event, so most properties only serve to keep steps apart.</summary>
+    /// <summary>What a node does. Steps that differ only in their block are merged into one story event, so most
+    /// properties only serve to keep steps apart.</summary>
     private sealed record Step(StoryEventKind Kind, string Predicate, ulong? Block = null)
     {
         /// <summary>The start of the sentence, such as <c>Wave 2: </c>.</summary>

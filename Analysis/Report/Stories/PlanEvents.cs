@@ -32,7 +32,8 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
         new(entry.At, StoryEventKind.Cause, $"{MetricFormatter.Capitalized(timeline.Texts[(int)entry.Value])}.")
         { Series = new EventSeries("rejected governance transactions") };
 
-    /// <summary>Epoch phases and new protocol versions. A version counts as the activation if no rules change.</summary>
+    /// <summary>Epoch phases and new protocol versions. A version counts as the activation if no rules
+    /// change.</summary>
     private IEnumerable<StoryEvent> ListChainEvents() =>
         from entry in timeline.Events
         let text = OfChain(entry)

@@ -4,7 +4,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The events of a run's story on users' own upgrade procedures: the stages that they reach, the pauses that they plan, and their notes.</summary>
+/// <summary>The events of a run's story on users' own upgrade procedures: the stages that they reach, the pauses that
+/// they plan, and their notes.</summary>
 internal static class ProcedureEvents
 {
     /// <summary>Later notes are the first to be left out of a short story.</summary>

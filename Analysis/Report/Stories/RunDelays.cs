@@ -14,7 +14,8 @@ internal static class RunDelays
     /// <summary>The longest wait of a healthy network is below this multiple of its median.</summary>
     public const double TypicalTail = 1.5;
 
-    /// <summary>A run's unusual delays: a long time to seal, slow transactions and lost views. None under time compression, which distorts them, or after a fork or halt.</summary>
+    /// <summary>A run's unusual delays: a long time to seal, slow transactions and lost views. None under time
+    /// compression, which distorts them, or after a fork or halt.</summary>
     public static IEnumerable<SizedOutcome> Find(Measurement run)
     {
         if (run.Clock is not null || run.ForkedSince is not null || CensoredValues.EndsHalted(run)) yield break;

@@ -174,7 +174,8 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
             + (isOneRole && naming is not Naming.Short ? $" ({listed[0]}, {listed[1]}, …)" : "");
     }
 
-    /// <summary>Splits events of one kind into those at the first time, and an aside on the other nodes, such as <c> (then execution-002 at 95 s)</c>.</summary>
+    /// <summary>Splits events of one kind into those at the first time, and an aside on the other nodes, such as <c>
+    /// (then execution-002 at 95 s)</c>.</summary>
     /// <param name="isLike">Whether an event may share the clause of the first.</param>
     public (T[] First, string Later) Split<T>(
         IEnumerable<T> events, Func<T, (string Node, SimTime At)> read, Predicate<T> isLike)

@@ -11,7 +11,8 @@ internal sealed record StoryEvent(SimTime At, StoryEventKind Kind, string Text)
     /// <summary>The height of the block concerned; null for none.</summary>
     public ulong? Block { get; init; }
 
-    /// <summary>When the nodes' states match the text, so that a picture can show it. That is later than <see cref="At"/> for a stall, which is dated from the last progress.</summary>
+    /// <summary>When the nodes' states match the text, so that a picture can show it. That is later than
+    /// <see cref="At"/> for a stall, which is dated from the last progress.</summary>
     public SimTime ReportedAt { get; init; } = At;
 
     /// <summary>Whether it tells the cause of the outcome with which the headline begins.</summary>
@@ -23,7 +24,8 @@ internal sealed record StoryEvent(SimTime At, StoryEventKind Kind, string Text)
     /// <summary>The outcome that a story still names if it omits the event; null for none.</summary>
     public string? Outcome { get; init; }
 
-    /// <summary>The series in which the short timeline counts its repeats; null if only the full story has it.</summary>
+    /// <summary>The series in which the short timeline counts its repeats; null if only the full story has
+    /// it.</summary>
     public EventSeries? Series { get; init; }
 
     /// <summary>A key that the start and the end of one disruption or overload share; null for a lone event.</summary>

@@ -38,7 +38,8 @@ internal static class WaveNumbers
         return (Number: rank + 1, Of: starts.Length, IsApart: false);
     }
 
-    /// <summary>Whether a rollout is outside the shared timetable: it waits for the previous one, the next one waits for it, or its nodes go one by one.</summary>
+    /// <summary>Whether a rollout is outside the shared timetable: it waits for the previous one, the next one waits
+    /// for it, or its nodes go one by one.</summary>
     private static bool IsApart(IReadOnlyList<Rollout> all, int index) => all[index].AwaitsPrevious
         || all.ElementAtOrDefault(index + 1) is { AwaitsPrevious: true }
         || (all[index].Waves.Count > 1 && all[index].Waves.All(wave => wave is Wave.Canaries));

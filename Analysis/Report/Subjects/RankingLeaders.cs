@@ -33,7 +33,8 @@ internal static class RankingLeaders
             ? [.. Leaders(result, decision).Prepend(candidate).Distinct()]
             : Leaders(result, decision);
 
-    /// <summary>Whether a metric counts diverged nodes, starts or runs. Only such rates have no finding's code.</summary>
+    /// <summary>Whether a metric counts diverged nodes, starts or runs. Only such rates have no finding's
+    /// code.</summary>
     public static bool IsDivergenceLead(string metric) =>
         CountsDivergence(metric) || CountedRate.Of(metric) is { Code: null };
 
@@ -66,7 +67,8 @@ internal static class RankingLeaders
             result.Conditions.Any(condition => result.DivergedRuns.Between(set, other, condition) is { IsCost: true });
     }
 
-    /// <summary>A sum over conditions is reported once, and a period after the recovery only if the runs reach it.</summary>
+    /// <summary>A sum over conditions is reported once, and a period after the recovery only if the runs reach
+    /// it.</summary>
     private static bool IsReported(ScenarioResult result, MetricLead lead)
     {
         if (MetricFormatter.IsWeighted(result, lead.Metric)) return lead.Condition == result.Conditions[0];

@@ -3,7 +3,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Chooses the metrics that a report shows. Their names have no period suffix. The deciding metrics are those under <c>decides</c>, and an exposed start is one after which a node runs the wrong rules.</summary>
+/// <summary>Chooses the metrics that a report shows. Their names have no period suffix. The deciding metrics are those
+/// under <c>decides</c>, and an exposed start is one after which a node runs the wrong rules.</summary>
 internal static class ReportedMetrics
 {
     /// <summary>Without <c>decides</c>, latencies fill Results up to so many metrics.</summary>
@@ -45,7 +46,8 @@ internal static class ReportedMetrics
         return [.. ClientLatencies.BesideFinality.Select(metric => metric.Name).Intersect(measured).Except(shown)];
     }
 
-    /// <summary>An upgrade study's metrics: the counts of diverged runs and starts, the deciding metrics, and the exposed starts and their risk, which explain diverged nodes.</summary>
+    /// <summary>An upgrade study's metrics: the counts of diverged runs and starts, the deciding metrics, and the
+    /// exposed starts and their risk, which explain diverged nodes.</summary>
     public static string[] OfUpgrade(ScenarioResult result)
     {
         string[] deciding = [.. Deciding(result).DefaultIfEmpty(ExposureMetrics.Diverged.Name)];
@@ -71,7 +73,8 @@ internal static class ReportedMetrics
     private static bool HasExposure(string metric) =>
         IsAboutNodes(metric) || ExposureMetrics.All.Contains(MetricCatalogue.Named(metric));
 
-    /// <summary>The diverged runs, if the answer opens with them. A comparison that shows no other rate of starts adds the rejoins and node upgrades, if any diverged.</summary>
+    /// <summary>The diverged runs, if the answer opens with them. A comparison that shows no other rate of starts adds
+    /// the rejoins and node upgrades, if any diverged.</summary>
     private static IEnumerable<string> Counts(ScenarioResult result)
     {
         if (!RankingLeaders.CountsRuns(result)) yield break;
@@ -123,7 +126,8 @@ internal static class ReportedMetrics
 
     public static string MainMetric(ScenarioResult result) => result.RankingMetrics[0];
 
-    /// <summary>The metrics of a sweep: the deciding ones in the written order. A study of divergence begins with the diverged runs.</summary>
+    /// <summary>The metrics of a sweep: the deciding ones in the written order. A study of divergence begins with the
+    /// diverged runs.</summary>
     public static IEnumerable<string> OfCurve(ScenarioResult result)
     {
         if (result is { Curve: null, IsArmStudy: false })

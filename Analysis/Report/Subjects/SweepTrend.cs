@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The paired changes of one metric along the lines of an upgrade study's sweep. A line is the sets that differ only in the level of the swept factor.</summary>
+/// <summary>The paired changes of one metric along the lines of an upgrade study's sweep. A line is the sets that
+/// differ only in the level of the swept factor.</summary>
 internal sealed class SweepTrend(ScenarioResult result, string metric)
 {
     private readonly CurveLine[] lines = CurveLine.All(result);

@@ -4,7 +4,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Formats table cells for an upgrade study's arms: their downtime, and their paired differences from the baseline.</summary>
+/// <summary>Formats table cells for an upgrade study's arms: their downtime, and their paired differences from the
+/// baseline.</summary>
 internal static class ArmTable
 {
     public static bool IsLowerBound(MetricEstimate? metricEstimate) =>

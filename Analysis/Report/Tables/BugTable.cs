@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Table headings for a study whose conditions each give the release a bug. Its first condition is the base case.</summary>
+/// <summary>Table headings for a study whose conditions each give the release a bug. Its first condition is the base
+/// case.</summary>
 internal static class BugTable
 {
     /// <summary>The conditions under which the release has a bug, if it has none in the base case.</summary>

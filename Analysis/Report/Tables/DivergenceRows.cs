@@ -58,7 +58,8 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
 /// <summary>Selects the rows of the divergence table, and labels their groups and structural zeros.</summary>
 internal static class DivergenceRows
 {
-    /// <summary>Describes a rate that is zero because no node could diverge. The assumption must always go with it.</summary>
+    /// <summary>Describes a rate that is zero because no node could diverge. The assumption must always go with
+    /// it.</summary>
     public const string ByConstruction = "by construction, assuming no bug";
 
     /// <summary>The narrow cell for a zero by construction, and the note that explains it.</summary>
@@ -139,7 +140,8 @@ internal static class DivergenceRows
         }
     }
 
-    /// <summary>A row, followed by any rows for its groups. The summary pools the uneventful groups as "others".</summary>
+    /// <summary>A row, followed by any rows for its groups. The summary pools the uneventful groups as
+    /// "others".</summary>
     private static CaseRow[] Split(CaseRow row, IReadOnlyList<DivergenceArm> arms, bool isWhole)
     {
         bool isSplit = IsNotable(row, arms) || (isWhole && row.Role is not (Role.Consensus or Role.Collection));

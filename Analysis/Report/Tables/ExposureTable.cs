@@ -20,7 +20,8 @@ internal sealed record ExposureRow(string Label, KeyCell Diverged)
 /// starts that could diverge) and the risk that such a start diverges.</summary>
 internal sealed class ExposureTable(ScenarioResult result)
 {
-    /// <summary>Replaces the number of exposed starts under a cold-start bug, where every start is exposed, so that the number would grow with the window.</summary>
+    /// <summary>Replaces the number of exposed starts under a cold-start bug, where every start is exposed, so that the
+    /// number would grow with the window.</summary>
     private const string EveryStart = "all starts";
 
     private readonly DivergenceResult rates = result.Divergence!;
@@ -111,7 +112,8 @@ internal sealed class ExposureTable(ScenarioResult result)
             [row.Label, row.Diverged.Content, row.Starts.Content, row.Risk.Content];
     }
 
-    /// <summary>A table of the calculated risk by how far a node is behind, with the simulated starts for comparison; none without exposed starts.</summary>
+    /// <summary>A table of the calculated risk by how far a node is behind, with the simulated starts for comparison;
+    /// none without exposed starts.</summary>
     public IEnumerable<SummaryTable> ByTimeBehind()
     {
         if (RiskCurve.Compute(rates) is not [_, ..] curves) yield break;

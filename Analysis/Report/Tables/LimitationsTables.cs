@@ -31,7 +31,8 @@ internal static class LimitationsTables
         ("refuses too-new software", "a new image processes old blocks"),
     ];
 
-    /// <summary>The goals of an upgrade mechanism, with Roman numerals. Results number goals and limitations from 1.</summary>
+    /// <summary>The goals of an upgrade mechanism, with Roman numerals. Results number goals and limitations from
+    /// 1.</summary>
     public static readonly IReadOnlyList<(string Number, string Text)> Goals =
     [
         ("i", "upgrade all roles"), ("ii", "no coordinated restarts"), ("iii", "no doubt about a block's rules"),

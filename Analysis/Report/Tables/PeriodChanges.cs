@@ -4,7 +4,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The table of how each latency changes during and after a rollout, from its value before it in the same run.</summary>
+/// <summary>The table of how each latency changes during and after a rollout, from its value before it in the same
+/// run.</summary>
 internal static class PeriodChanges
 {
     public static readonly Period[] Later = [Period.During, Period.Recovery, Period.After];

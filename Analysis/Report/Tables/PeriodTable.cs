@@ -5,7 +5,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The table of latencies before, during and after an upgrade. It goes into the details if the main results are about something else.</summary>
+/// <summary>The table of latencies before, during and after an upgrade. It goes into the details if the main results
+/// are about something else.</summary>
 internal static class PeriodTable
 {
     public static SummaryTable[] Build(ScenarioResult result, SamplePeriods[] samples)

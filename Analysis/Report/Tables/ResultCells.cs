@@ -99,7 +99,8 @@ internal sealed class ResultCells(ScenarioResult result)
         return isRate && mean.High == 0 ? DivergenceRows.ZeroCell(value) : new KeyCell(value);
     }
 
-    /// <summary>The difference that a metric's digits must resolve, so that significantly different sets print differently.</summary>
+    /// <summary>The difference that a metric's digits must resolve, so that significantly different sets print
+    /// differently.</summary>
     private double? SmallestGap(string metric)
     {
         string plain = PeriodMetrics.Plain(metric);

@@ -70,7 +70,8 @@ internal static class ResultTables
         _ => throw new InvalidOperationException($"{place} has no text"),
     };
 
-    /// <summary>An estimate with its interval. The runs with any failure follow, or else a mean that is far from the median, and the number of runs if some lack the value.</summary>
+    /// <summary>An estimate with its interval. The runs with any failure follow, or else a mean that is far from the
+    /// median, and the number of runs if some lack the value.</summary>
     public static RichText Cell(ScenarioResult result, MetricFormatter format, MetricEstimate? metricEstimate)
     {
         if (metricEstimate?.Estimate is not { } estimate) return "-";

@@ -55,7 +55,9 @@ internal sealed class SweepTable(ScenarioResult result)
         where result.Sets.Any(set => result.Find(shown, set, condition)?.Estimate is not null)
         select Table([shown], [condition]).Ungrouped();
 
-    /// <summary>The table for Results: the deciding metrics and what explains them, under all conditions. Null if the usual Results fit better: the main metric is weighted over the conditions, a latency needs its periods and causes beside it, or the metrics mix means and medians.</summary>
+    /// <summary>The table for Results: the deciding metrics and what explains them, under all conditions. Null if the
+    /// usual Results fit better: the main metric is weighted over the conditions, a latency needs its periods and
+    /// causes beside it, or the metrics mix means and medians.</summary>
     public SummaryTable? Key()
     {
         if (requested is []) return null;
@@ -107,7 +109,8 @@ internal sealed class SweepTable(ScenarioResult result)
     /// <summary>The estimate behind each cell of a row. The first cell is the label, which has none.</summary>
     private static EstimateKey?[] KeysOf(KeyCell?[] row) => [null, .. row.Select(cell => cell?.Key)];
 
-    /// <summary>Whether a row has a value. For harms such as halts, and for exposed starts, it must be above 0.</summary>
+    /// <summary>Whether a row has a value. For harms such as halts, and for exposed starts, it must be above
+    /// 0.</summary>
     private static bool IsWorthShowing(string metric, KeyCell?[] row)
     {
         bool keepsZeros = CountedRate.Of(metric)?.Code is null && metric != ExposureMetrics.Starts.Name;

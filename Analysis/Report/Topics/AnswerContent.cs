@@ -41,13 +41,15 @@ internal sealed record AnswerContent
     /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>
     public SummaryTable? Key { get; init; }
 
-    /// <summary>Extra lines for Results with values that the sentences quote, if its table is about something else.</summary>
+    /// <summary>Extra lines for Results with values that the sentences quote, if its table is about something
+    /// else.</summary>
     public IReadOnlyList<RichText> Values { get; init; } = [];
 
     /// <summary>The size of the study; null for the usual wording.</summary>
     public string? Size { get; init; }
 
-    /// <summary>Appends each section of the second to that of the first. For the recommended sets, the key table and the size, the first that has any wins.</summary>
+    /// <summary>Appends each section of the second to that of the first. For the recommended sets, the key table and
+    /// the size, the first that has any wins.</summary>
     public static AnswerContent operator +(AnswerContent first, AnswerContent? second) => second is null ? first : new()
     {
         Verdict = [.. first.Verdict, .. second.Verdict],

@@ -2,7 +2,9 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says whether any set beats the baseline, where there is neither a single winner nor a trade-off. To beat is to be significantly better beyond the equivalence margin. To be ahead is to have a significant gain of any size.</summary>
+/// <summary>Says whether any set beats the baseline, where there is neither a single winner nor a trade-off. To beat is
+/// to be significantly better beyond the equivalence margin. To be ahead is to have a significant gain of any
+/// size.</summary>
 internal sealed class BaselineLine(ScenarioResult result, Decision decision, DisplayNames names)
 {
     /// <summary>More sets are only counted, as a sweep gives them long names.</summary>
@@ -40,7 +42,8 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
         if (rivals.Select(GainAndLoss).FirstOrDefault(text => text is not null) is { } mixed) return mixed;
         if (Array.FindAll(rivals, IsLikelyBetter) is [_, ..] likely)
         {
-            // Prefer a comparison that more seeds can decide: only then does the text ask for them, as the section Next does.
+            // Prefer a comparison that more seeds can decide: only then does the text ask for them, as the section Next
+            // does.
             Contrast nearest = likely.SelectMany(standing.ContrastsOf).Where(contrast => contrast.IsLikely)
                 .MaxBy(contrast => contrast.SeedsToDecide is not null)!;
             return $"{names.Sets(likely)} {(likely is [_] ? "is" : "are")} likely better than {Baseline}, but "

@@ -5,7 +5,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Chooses the conditions and the lines of a sweep for which the Answer reports one metric. A line is the sets that differ only in the swept level.</summary>
+/// <summary>Chooses the conditions and the lines of a sweep for which the Answer reports one metric. A line is the sets
+/// that differ only in the swept level.</summary>
 /// <param name="isFirst">Whether the Answer tells no other metric before it.</param>
 internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, string metric, bool isFirst)
 {
@@ -31,7 +32,8 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
            },
     ];
 
-    /// <summary>The code of the finding, such as <c>halt</c>, whose runs the sentences count in full; null for none.</summary>
+    /// <summary>The code of the finding, such as <c>halt</c>, whose runs the sentences count in full; null for
+    /// none.</summary>
     public string? CountedProblem
     {
         get
@@ -57,7 +59,8 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         return [MetricFormatter.Capitalized(DecisionText.NotMeasured(result, shownMetric)) + "."];
     }
 
-    /// <summary>Whether a set has a value. A metric of the time during a disturbance has none in undisturbed runs.</summary>
+    /// <summary>Whether a set has a value. A metric of the time during a disturbance has none in undisturbed
+    /// runs.</summary>
     private bool HasValue(string set, string condition)
     {
         if (cells.Format(shownMetric, set, condition) is null) return false;
@@ -65,7 +68,8 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
             || SamplePeriods.Of(result, set, condition) is { HasDuring: true };
     }
 
-    /// <summary>Counts are reported under every condition. Other values only under the first that measures them, and the one with the steepest trend.</summary>
+    /// <summary>Counts are reported under every condition. Other values only under the first that measures them, and
+    /// the one with the steepest trend.</summary>
     private IEnumerable<string> Conditions()
     {
         if (Counted is not null) return MeasuredConditions;
@@ -73,7 +77,8 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         return MeasuredConditions.Where((condition, i) => i == 0 || condition == clearest);
     }
 
-    /// <summary>Whether a line is reported. One with only zeros is reported only under the first condition, and for a harm such as a halt only if that is the first metric.</summary>
+    /// <summary>Whether a line is reported. One with only zeros is reported only under the first condition, and for a
+    /// harm such as a halt only if that is the first metric.</summary>
     private bool IsReported(CurveLine line, string condition)
     {
         if (line.Points.Any(point => result.IsCancelled(point.Set, condition))) return false;

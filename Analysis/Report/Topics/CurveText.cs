@@ -77,7 +77,8 @@ internal sealed class CurveText(ScenarioResult result)
         return $"To see which sizes these settings support, add 'limits', such as {example}.";
     }
 
-    /// <summary>The metrics to report, those that the file names first. If it has limits and ranks no sets, that is the metric of the limit that bounds the sweep.</summary>
+    /// <summary>The metrics to report, those that the file names first. If it has limits and ranks no sets, that is the
+    /// metric of the limit that bounds the sweep.</summary>
     private IEnumerable<string> Metrics()
     {
         bool ranksNoSets = result is { HasDefaultMetric: true, Curve: null or { Levels: [] } };
@@ -94,7 +95,8 @@ internal sealed class CurveText(ScenarioResult result)
             .Where(harm => result.Divergence!.Arms.Any(arm => PrintedRates.CountOf(arm, harm)?.Events > 0));
     }
 
-    /// <summary>The verdicts, with the curves' sentences as their evidence; empty if the file judges no metric.</summary>
+    /// <summary>The verdicts, with the curves' sentences as their evidence; empty if the file judges no
+    /// metric.</summary>
     /// <param name="verdicts">Null to make those sentences the verdict.</param>
     private AnswerContent WithLines(RichText? verdicts)
     {

@@ -63,7 +63,8 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     /// <summary>The main reason why no set is called best.</summary>
     private NoVerdict Why => field ??= NoVerdict.Find(result, decision);
 
-    /// <summary>The wording of a reason. After a sentence about the baseline, it starts a sentence of its own.</summary>
+    /// <summary>The wording of a reason. After a sentence about the baseline, it starts a sentence of its
+    /// own.</summary>
     private NoVerdictText Explain(NoVerdict why) => new(result, why, names.Set)
     {
         Rivals = () => leaders.Length == result.Sets.Count ? "the sets" : names.Sets(leaders),
@@ -104,7 +105,8 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     {
         bool areAllInRange = result.Sweep is { Range.Count: > 2 } sweep && leaders.ToHashSet().SetEquals(sweep.Range);
         if (!areAllInRange) return $"{Prefix}{names.Sets(leaders)} are equivalent{NoteLosses()}.";
-        // The drawbacks at the sweep's threshold are printed before this, so it must say in what the sets are equivalent.
+        // The drawbacks at the sweep's threshold are printed before this, so it must say in what the sets are
+        // equivalent.
         string metrics = Joined(result.PrimaryMetrics.Select(names.Metric), "and");
         return $"The values that qualify are equivalent in {metrics}{NoteLosses()}.";
     }
@@ -124,7 +126,8 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
         return $"{Prefix}{names.Set(leaders[0])} leads{among}; {others}{NoteLosses()}.";
     }
 
-    /// <summary>Names the leaders that lose more transactions than another set, after a comma; empty for none.</summary>
+    /// <summary>Names the leaders that lose more transactions than another set, after a comma; empty for
+    /// none.</summary>
     private string NoteLosses()
     {
         string[] losing = [.. leaders.Where(set => result.LosesMore(set))];

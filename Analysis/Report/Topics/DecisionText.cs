@@ -86,7 +86,8 @@ internal static class DecisionText
         return $"{next.Set} is the next choice if you cannot accept the problem of {leader} ({problem}).";
     }
 
-    /// <summary>A row of Assumptions on the metric that ranks the sets. Its text is null if the scenario names one.</summary>
+    /// <summary>A row of Assumptions on the metric that ranks the sets. Its text is null if the scenario names
+    /// one.</summary>
     public static (string Label, RichText? Text) DefaultMetric(ScenarioResult result) =>
         ("ranking", !result.HasDefaultMetric ? null
             : $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.");

@@ -4,7 +4,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words how often nodes diverged with each of several sets, and with which sets none did. An arm is one set under one condition, and each set is represented by its worst arm.</summary>
+/// <summary>Words how often nodes diverged with each of several sets, and with which sets none did. An arm is one set
+/// under one condition, and each set is represented by its worst arm.</summary>
 /// <param name="nameOf">Gives the name of an arm's set in the text.</param>
 internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceArm, string> nameOf)
 {
@@ -139,7 +140,8 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
         return $"No node diverged {(areBugs ? "without a bug" : "in the base case")}.";
     }
 
-    /// <summary>A sort key: the share of diverged runs, then the diverged nodes per run, the harmed runs, and whether the arm might have diverged.</summary>
+    /// <summary>A sort key: the share of diverged runs, then the diverged nodes per run, the harmed runs, and whether
+    /// the arm might have diverged.</summary>
     private static (double Runs, double Nodes, int Harms, bool IsUnknown, bool WasExposed) Severity(DivergenceArm arm)
     {
         double nodes = arm.Roles.Sum(role => role.Nodes.Events);

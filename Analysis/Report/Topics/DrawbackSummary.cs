@@ -86,7 +86,8 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         && sweep.Thresholds.Contains(drawback.Contrast.Set)
         && drawback.Contrast.Reference == sweep.ReferenceFor(drawback.Contrast.Set, result);
 
-    /// <summary>Whether a drawback belongs in the Answer: a significant loss, a suspected one in a deciding metric, or a rare harm, which a median hides.</summary>
+    /// <summary>Whether a drawback belongs in the Answer: a significant loss, a suspected one in a deciding metric, or
+    /// a rare harm, which a median hides.</summary>
     private bool IsCost(Drawback drawback)
     {
         if (drawback.Kind is DrawbackKind.LargeChange || !DrawbackText.IsReported(drawback)) return false;

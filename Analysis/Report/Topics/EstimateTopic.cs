@@ -3,7 +3,8 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words the share of diverged execution nodes that is estimated from operator schedules, without simulation, and how far each of the study's inputs moves it.</summary>
+/// <summary>Words the share of diverged execution nodes that is estimated from operator schedules, without simulation,
+/// and how far each of the study's inputs moves it.</summary>
 internal static class EstimateTopic
 {
     public static AnswerContent Describe(ScenarioResult result) =>

@@ -5,10 +5,12 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The Answer's sentence on a scenario's <c>expect</c> entries. The section Bounds lists each one's verdict and value.</summary>
+/// <summary>The Answer's sentence on a scenario's <c>expect</c> entries. The section Bounds lists each one's verdict
+/// and value.</summary>
 internal static class ExpectationText
 {
-    /// <summary>The sentence is the verdict, unless all expectations are met and a metric has a verdict of its own.</summary>
+    /// <summary>The sentence is the verdict, unless all expectations are met and a metric has a verdict of its
+    /// own.</summary>
     public static AnswerContent Describe(ScenarioResult result) => result.JudgesMetrics && !Misses(result).Any()
         ? new() { Evidence = [Sentence(result)] }
         : new() { Verdict = [Sentence(result)] };

@@ -24,7 +24,8 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate rate)
             .Text();
     }
 
-    /// <summary>A note such as <c> (execution nodes in 3)</c> for a count of diverged runs, which includes every role; empty if execution nodes diverged in all of them.</summary>
+    /// <summary>A note such as <c> (execution nodes in 3)</c> for a count of diverged runs, which includes every role;
+    /// empty if execution nodes diverged in all of them.</summary>
     public static string Roles(DivergenceArm arm)
     {
         Role[] roles = [.. arm.Roles.Where(role => role.Nodes.Events > 0).Select(role => role.Role)];
@@ -35,7 +36,8 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate rate)
             : $" (only {Joined(roles.Select(NameOf), "and")} nodes)";
     }
 
-    /// <summary>For instance <c>Nodes diverged in 3 of 10 runs.</c> Empty if no condition has anything to count.</summary>
+    /// <summary>For instance <c>Nodes diverged in 3 of 10 runs.</c> Empty if no condition has anything to
+    /// count.</summary>
     public string Sentences()
     {
         if (arms is not [var first, .. var others]) return "";

@@ -69,7 +69,8 @@ internal static class HaltRiskText
             + $"({risk.Interval(UnitAt.Both)}){downtime}.";
     }
 
-    /// <summary>Names the arm with the fewest critical chunks, preferring those in flow-go, if a sign test shows it safer than an arm that it does not already beat.</summary>
+    /// <summary>Names the arm with the fewest critical chunks, preferring those in flow-go, if a sign test shows it
+    /// safer than an arm that it does not already beat.</summary>
     private static IEnumerable<string> Safest(ScenarioResult result, ArmHaltRisk[] arms) =>
         from arm in arms.Where(arm => arm.Condition == result.Conditions[0])
             .OrderByDescending(arm => result.IsInFlowGo(arm.Set)).ThenBy(arm => arm.CriticalChunks).Take(1)

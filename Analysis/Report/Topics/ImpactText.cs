@@ -6,7 +6,8 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words how a release changes the latencies, by comparing the periods before, during and after its rollout.</summary>
+/// <summary>Words how a release changes the latencies, by comparing the periods before, during and after its
+/// rollout.</summary>
 internal static class ImpactText
 {
     private const string CsvHint = "rollout-impact.csv has the mean latencies before and after the rollout.";

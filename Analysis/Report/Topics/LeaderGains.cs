@@ -4,7 +4,8 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Lists the leading sets' gains for the Answer, with a line for each primary metric. Without a significant
-/// gain, it lists the range of the sets' values instead. A gain is a comparison in which a set is better, and a lead holds the best set's comparisons in one metric under one condition.</summary>
+/// gain, it lists the range of the sets' values instead. A gain is a comparison in which a set is better, and a lead
+/// holds the best set's comparisons in one metric under one condition.</summary>
 internal sealed class LeaderGains(ScenarioResult result, Decision decision)
 {
     private const int MaxLines = 4;
@@ -47,7 +48,8 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         return areReversed && gain.IsGain && !gain.IsEndless ? values + " (but better when paired by seed)" : values;
     }
 
-    /// <summary>One gain per metric: that of the foremost leader, preferably beyond the margin and over the baseline.</summary>
+    /// <summary>One gain per metric: that of the foremost leader, preferably beyond the margin and over the
+    /// baseline.</summary>
     private IEnumerable<Contrast> InEachMetric() => leads.SelectMany(GainsIn).Where(IsUnreported).Where(IsOverRealRival)
         .GroupBy(gain => PeriodMetrics.Plain(gain.Metric))
         .Select(same => same.OrderBy(gain => Array.IndexOf(leaders, gain.Set))
@@ -93,7 +95,8 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         static bool IsBetterInTypicalRuns(Contrast gain) => gain.Prevails && !(gain.IsMixed && gain.MedianGain < 0);
     }
 
-    /// <summary>Whether the set that opens the Answer is significantly ahead of the baseline, by however little.</summary>
+    /// <summary>Whether the set that opens the Answer is significantly ahead of the baseline, by however
+    /// little.</summary>
     private bool IsCandidateAhead(Contrast gain) => gain.IsAhead && RankingLeaders.StartsFromBaseline(result, decision)
         && (gain.Set, gain.Reference) == (decision.Standing.Candidate, decision.Standing.Baseline);
 

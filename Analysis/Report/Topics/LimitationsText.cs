@@ -4,7 +4,9 @@ using static FlowSim.Analysis.Report.LimitationsTables;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>States which of the four known limitations an upgrade mechanism has, and which repair (another mechanism) removes them. An ordering is one way in which a node's restart, restore or join falls relative to the upgrade.</summary>
+/// <summary>States which of the four known limitations an upgrade mechanism has, and which repair (another mechanism)
+/// removes them. An ordering is one way in which a node's restart, restore or join falls relative to the
+/// upgrade.</summary>
 internal static class LimitationsText
 {
     public static AnswerContent Describe(ScenarioResult scenario, LimitationsResult result)

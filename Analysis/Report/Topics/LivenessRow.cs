@@ -7,7 +7,8 @@ using static FlowSim.Analysis.Comparison.LivenessValues;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The runs of one set under one condition, in an upgrade study that asks whether finalization stalls: one with late operators, or in a chosen phase of the epoch.</summary>
+/// <summary>The runs of one set under one condition, in an upgrade study that asks whether finalization stalls: one
+/// with late operators, or in a chosen phase of the epoch.</summary>
 internal sealed record LivenessRow(string Set, Measurement[] Runs)
 {
     /// <summary>The stall of finalization, in seconds, of each run that had one.</summary>
@@ -24,7 +25,8 @@ internal sealed record LivenessRow(string Set, Measurement[] Runs)
         where runs.Length > 0
         select new LivenessRow(sample.Scope.Set!, runs);
 
-    /// <summary>A run's stall of finalization in seconds: the metric's value, or a stall that never ended if that is longer.</summary>
+    /// <summary>A run's stall of finalization in seconds: the metric's value, or a stall that never ended if that is
+    /// longer.</summary>
     public static CensoredValue StallOf(Measurement run) => RunStalls.FindAll(run)
         .Where(stall => stall is { Stage: StalledStage.Finalization, IsPermanent: true, IsOutage: true })
         .Select(stall => stall.Length.Seconds).Prepend(run.Find(WindowMetrics.FinalizationStall.Name)!.Value)

@@ -4,7 +4,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Reports how many nodes had late operators, in an upgrade study that measures whether finalization stalls.</summary>
+/// <summary>Reports how many nodes had late operators, in an upgrade study that measures whether finalization
+/// stalls.</summary>
 internal static class LivenessText
 {
     public static bool IsMeasured(ScenarioResult result) => LivenessRow.List(result).Any();

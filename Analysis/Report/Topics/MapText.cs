@@ -36,7 +36,8 @@ internal static class MapText
         };
     }
 
-    /// <summary>The opening sentence: that the outcome holds everywhere, or else where it does in the first series.</summary>
+    /// <summary>The opening sentence: that the outcome holds everywhere, or else where it does in the first
+    /// series.</summary>
     public static RichText Answer(MapResult map)
     {
         IGrouping<string, MapCellResult>[] lines = Lines(map);
@@ -46,7 +47,8 @@ internal static class MapText
         return $"With {NameOf(map, lines[0])}, {Outcome(map)} {DescribeBoundary(map, lines[0])}.";
     }
 
-    /// <summary>The cells that have counted runs, grouped into series. Each series fixes one factor and varies the other. It fixes x if that axis lists parameter sets, and otherwise y.</summary>
+    /// <summary>The cells that have counted runs, grouped into series. Each series fixes one factor and varies the
+    /// other. It fixes x if that axis lists parameter sets, and otherwise y.</summary>
     public static IGrouping<string, MapCellResult>[] Lines(MapResult map) => [.. map.Cells
         .Where(cell => cell.Met.Total > 0).GroupBy(cell => map.IsXSets ? cell.X : cell.Y)];
 

@@ -7,7 +7,8 @@ using static FlowSim.Analysis.Report.OpenReason;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Why the runs give no verdict. Of several reasons, the first in this order is told. The groups are tested as ranges, and <see cref="NoVerdictText"/> has each reason's words.</summary>
+/// <summary>Why the runs give no verdict. Of several reasons, the first in this order is told. The groups are tested as
+/// ranges, and <see cref="NoVerdictText"/> has each reason's words.</summary>
 internal enum OpenReason : byte
 {
     // The study cannot rank its sets.
@@ -147,7 +148,8 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
             ? SmallSoFar : MayBeNegligible, gain);
     }
 
-    /// <summary>Whether one set of an undecided comparison looks better, but the difference counts as no gain.</summary>
+    /// <summary>Whether one set of an undecided comparison looks better, but the difference counts as no
+    /// gain.</summary>
     private static bool IsAheadByStalls(Contrast contrast) =>
         contrast.MedianGain != 0 && (contrast.IsSignificant || contrast is { IsLikely: true, HidesHarm: true });
 

@@ -13,13 +13,15 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
 
     private const string LengthenAdvice = "lengthen 'duration'", OtherMetric = "name another metric under 'decides'";
 
-    /// <summary>Names the sets that the runs cannot separate. It is called only if needed, as naming a set marks it as mentioned.</summary>
+    /// <summary>Names the sets that the runs cannot separate. It is called only if needed, as naming a set marks it as
+    /// mentioned.</summary>
     public Func<string> Rivals { get; init; } = () => "the sets";
 
     /// <summary>Whether it begins a sentence. A set's name keeps its case there.</summary>
     public bool IsFirst { get; init; }
 
-    /// <summary>The reason as a clause to follow "but", with any advice. Advice on seeds is left to the section Assumptions.</summary>
+    /// <summary>The reason as a clause to follow "but", with any advice. Advice on seeds is left to the section
+    /// Assumptions.</summary>
     public string Objection => Row() switch
     {
         (var clause, { } advice) when !why.NeedsSeeds => $"{clause}; {advice}",

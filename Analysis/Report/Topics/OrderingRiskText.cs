@@ -7,7 +7,9 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Reports the risks of a study that is stratified by unsafe orderings (event sequences that make a node diverge). A stratum is the operator schedules that are predicted to lose a similar number of execution nodes, and the total risk is the weighted sum over the strata. The conclusion gives the total before any stratum.</summary>
+/// <summary>Reports the risks of a study that is stratified by unsafe orderings (event sequences that make a node
+/// diverge). A stratum is the operator schedules that are predicted to lose a similar number of execution nodes, and
+/// the total risk is the weighted sum over the strata. The conclusion gives the total before any stratum.</summary>
 internal sealed class OrderingRiskText(RareCauseResult result)
 {
     private readonly OrderingScreening screening = result.Screening!;

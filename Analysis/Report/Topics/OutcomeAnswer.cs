@@ -49,7 +49,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
             yield return NetworkText.SlowerIsNoGain;
     }
 
-    /// <summary>Whether a latency is clearly lower with a set that may be the slower network. In a sweep of the environment, that is a set at a harder level of the same line.</summary>
+    /// <summary>Whether a latency is clearly lower with a set that may be the slower network. In a sweep of the
+    /// environment, that is a set at a harder level of the same line.</summary>
     private bool IsLowerOnSlower(Fact high, Fact low)
     {
         bool isClearlyLower = low.Topic == high.Topic && low.Grade > high.Grade;
@@ -91,13 +92,15 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
         return comparison.Common.Select(alike => Capitalized(lines.DescribeFacts(alike)) + ".");
     }
 
-    /// <summary>Whether the verdict's counts already tell a fact. They omit what happened after the counted period, and that halts ended.</summary>
+    /// <summary>Whether the verdict's counts already tell a fact. They omit what happened after the counted period, and
+    /// that halts ended.</summary>
     private bool IsCounted(Fact fact) => fact.Finding is { IsLate: false } finding && counted.Contains(finding.Code)
         && !finding.Occurrences.Any(found => HaltFindings.Ending(found) is not null);
 
     private bool IsProblem(Fact fact) => fact.Finding switch
     {
-        // A fact without a finding is a stall. Once one is a symptom in any set, those of over half a minute are told too.
+        // A fact without a finding is a stall. Once one is a symptom in any set, those of over half a minute are told
+        // too.
         null => fact.Size!.Value > RunStall.Minute / 2
             && outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Stall),
         { Code: LossFindings.Code } => result.RareCause is null && result.Sets.Any(BearsOnVerdict),

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words the conclusion if a set overrides a value that a condition or assumption sets. That set is then not tested under it, so no set can win.</summary>
+/// <summary>Words the conclusion if a set overrides a value that a condition or assumption sets. That set is then not
+/// tested under it, so no set can win.</summary>
 internal static class OverrideTopic
 {
     private static string Answer(ScenarioResult result)

@@ -4,7 +4,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Finds drawbacks in the periods of a run that do not rank the sets: a higher latency while a set makes a change that its rival does not make, and a worse recovery from a disturbance.</summary>
+/// <summary>Finds drawbacks in the periods of a run that do not rank the sets: a higher latency while a set makes a
+/// change that its rival does not make, and a worse recovery from a disturbance.</summary>
 internal static class PeriodCosts
 {
     /// <summary>A shorter recovery has too few waits to compare their quantiles.</summary>

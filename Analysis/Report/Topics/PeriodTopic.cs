@@ -88,7 +88,8 @@ internal static class PeriodTopic
         static RichText Length(SamplePeriods sample) => Notation.Seconds.Text(sample.DisturbedTime!.Value.Seconds);
     }
 
-    /// <summary>The kind of the temporary disturbances, or just "disturbances" unless there is exactly one kind.</summary>
+    /// <summary>The kind of the temporary disturbances, or just "disturbances" unless there is exactly one
+    /// kind.</summary>
     private static string NameOf(IEnumerable<Disturbance> all)
     {
         var kinds = all.Where(entry => entry.IsTemporary).Select(entry => entry.Kind).Distinct().ToArray();

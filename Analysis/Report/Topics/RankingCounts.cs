@@ -20,7 +20,8 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
     /// <summary>Null unless Results has the metric as a count.</summary>
     public CountedRate? TallyOf(string metric) => result.Divergence is null ? null : CountedRate.Of(metric);
 
-    /// <summary>Says how often something happened with the only set. Null for a problem, such as halts, under too many conditions: its finding then gives the counts.</summary>
+    /// <summary>Says how often something happened with the only set. Null for a problem, such as halts, under too many
+    /// conditions: its finding then gives the counts.</summary>
     public RichText? Describe(CountedRate rate)
     {
         // Rates of divergence have no code, and those of problems have their finding's.

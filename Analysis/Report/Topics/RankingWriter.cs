@@ -25,7 +25,8 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     /// <summary>Whether the decision is only among the sets that flow-go has.</summary>
     public bool IsInFlowGo { get; init; }
 
-    /// <summary>The verdict (any counts, then the decision) and its evidence (gains, drawbacks and exclusions).</summary>
+    /// <summary>The verdict (any counts, then the decision) and its evidence (gains, drawbacks and
+    /// exclusions).</summary>
     /// <param name="drawbacks">What speaks against the leaders; null for nothing.</param>
     public AnswerContent Write(RichText? drawbacks = null)
     {

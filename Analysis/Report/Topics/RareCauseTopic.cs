@@ -72,7 +72,8 @@ internal static class RareCauseTopic
         .SelectMany(sample => sample.Result.Arms).Where(arm => arm.Name == strategy)
         .Select(ArmLabels.Qualified).FirstOrDefault(strategy);
 
-    /// <summary>A risk in words. Without any event it is an upper confidence limit, or unknown if events may have been missed.</summary>
+    /// <summary>A risk in words. Without any event it is an upper confidence limit, or unknown if events may have been
+    /// missed.</summary>
     public static RichText SizeOf(RareCauseResult result, StratumRisk risk)
     {
         bool mayMissEvents = result.IsTruncated || risk.UnfinishedRuns > 0;

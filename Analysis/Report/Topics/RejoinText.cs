@@ -4,7 +4,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Explains why a rolling upgrade is not ranked by its rate per rejoin under <c>every: upgrade</c>. That key times the outages by the planned activation. A rolling upgrade has none, so its rejoins are mistimed.</summary>
+/// <summary>Explains why a rolling upgrade is not ranked by its rate per rejoin under <c>every: upgrade</c>. That key
+/// times the outages by the planned activation. A rolling upgrade has none, so its rejoins are mistimed.</summary>
 internal static class RejoinText
 {
     /// <summary>Whether a metric counts such rejoins, and the set's are mistimed under every condition.</summary>

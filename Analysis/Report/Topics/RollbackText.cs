@@ -31,7 +31,8 @@ internal static class RollbackText
 
     private static string Under(DivergenceArm arm, bool isNamed) => isNamed ? $" under {arm.Name}" : "";
 
-    /// <summary>An arm with its runs in which a node started the old image after it diverged, and was not repaired.</summary>
+    /// <summary>An arm with its runs in which a node started the old image after it diverged, and was not
+    /// repaired.</summary>
     private sealed record Tally(DivergenceArm Arm, int Runs)
     {
         public static Tally Of(DivergenceArm arm)

@@ -9,7 +9,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words the verdict of a scenario with one parameter set: a halt, the limits or the main metric's value, whichever applies first, and then the other primary metrics. An upgrade gets its risks instead.</summary>
+/// <summary>Words the verdict of a scenario with one parameter set: a halt, the limits or the main metric's value,
+/// whichever applies first, and then the other primary metrics. An upgrade gets its risks instead.</summary>
 internal static class SingleSetText
 {
     public static AnswerContent Describe(ScenarioResult result)
@@ -109,7 +110,8 @@ internal static class SingleSetText
             .Select(estimate => Value(result, estimate));
     }
 
-    /// <summary>A metric's value in the base case with its interval, and then its value under the worst condition.</summary>
+    /// <summary>A metric's value in the base case with its interval, and then its value under the worst
+    /// condition.</summary>
     private static RichText Value(ScenarioResult result, MetricEstimate main)
     {
         MetricEstimate[] others = [.. result.Estimates.Where(metricEstimate => metricEstimate != main
@@ -140,7 +142,8 @@ internal static class SingleSetText
         return $"{start}{remark}{under}.";
     }
 
-    /// <summary>The worst condition's estimate; for a metric without a direction, the furthest from the base value.</summary>
+    /// <summary>The worst condition's estimate; for a metric without a direction, the furthest from the base
+    /// value.</summary>
     private static MetricEstimate? Worst(IEnumerable<MetricEstimate> estimates, double usual) =>
         estimates.MaxBy(metricEstimate => MetricCatalogue.Named(metricEstimate.Metric).Criterion.Preferred switch
         {

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The mean time to seal under one condition, split into stages, as a stacked bar per set. The HTML report and the plot both draw it.</summary>
+/// <summary>The mean time to seal under one condition, split into stages, as a stacked bar per set. The HTML report and
+/// the plot both draw it.</summary>
 /// <param name="KeyTitle">The heading of the list of stages, which names the sets whose values it has.</param>
 internal sealed record StageChart(string Title, string Condition, IReadOnlyList<StageBar> Bars, string KeyTitle,
     IReadOnlyList<StageKey> Stages, IReadOnlyList<string> Notes)

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Opens the Answer of a sweep with the levels that meet the limits. A threshold is the last level that does, and its drawbacks are listed too.</summary>
+/// <summary>Opens the Answer of a sweep with the levels that meet the limits. A threshold is the last level that does,
+/// and its drawbacks are listed too.</summary>
 internal static class SweepOpening
 {
     /// <summary>Null unless the sweep has limits.</summary>
@@ -14,11 +15,13 @@ internal static class SweepOpening
         return new AnswerContent { Verdict = [RichText.Join("\n", costs.Prepend(range.Text()))] };
     }
 
-    /// <summary>The drawbacks of a threshold that is also a leading set. They follow the verdict and its gains.</summary>
+    /// <summary>The drawbacks of a threshold that is also a leading set. They follow the verdict and its
+    /// gains.</summary>
     public static AnswerContent? WeighLeaders(ScenarioResult result) =>
         new LimitRange(result).Applies ? new AnswerContent { Evidence = [.. Costs(result, isOfLeaders: true)] } : null;
 
-    /// <summary>Warns that the leading value of a swept parameter is the lowest or the highest tried; otherwise null.</summary>
+    /// <summary>Warns that the leading value of a swept parameter is the lowest or the highest tried; otherwise
+    /// null.</summary>
     public static string? RangeEnd(ScenarioResult result, Decision decision)
     {
         if (result.Sweep is not { } sweep) return null;

@@ -5,7 +5,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The assumptions on what the counts of symptoms leave out: planned pauses, and stalls that time compression shortens or hides.</summary>
+/// <summary>The assumptions on what the counts of symptoms leave out: planned pauses, and stalls that time compression
+/// shortens or hides.</summary>
 internal static class SymptomTopic
 {
     public static AnswerContent Describe(ScenarioResult result) => new()

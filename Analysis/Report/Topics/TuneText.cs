@@ -9,7 +9,9 @@ using static FlowSim.Analysis.Report.Strings;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Words the answer of <c>flowsim tune</c>: whether to change today's parameter values, and to which. It
-/// advises separately on flags, which operators can set now, and on constants, which need a flow-go release. So there are two choices: <c>Overall</c>, among all proposed sets, and <c>FlagsOnly</c>. Each has an advice and, if any, the proposed set that it is about.</summary>
+/// advises separately on flags, which operators can set now, and on constants, which need a flow-go release. So there
+/// are two choices: <c>Overall</c>, among all proposed sets, and <c>FlagsOnly</c>. Each has an advice and, if any, the
+/// proposed set that it is about.</summary>
 internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     public AnswerContent Describe()
@@ -271,7 +273,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             yield return $"Do not set the flags of {set.Set} before the release: they were confirmed only with it.";
     }
 
-    /// <summary>Says if a set is fragile: one step in a parameter makes it clearly worse, or a model variant beats it.</summary>
+    /// <summary>Says if a set is fragile: one step in a parameter makes it clearly worse, or a model variant beats
+    /// it.</summary>
     private static IEnumerable<RichText> Weaknesses(ProposedSet set)
     {
         if (set.WorstStep is { } step && (step.IsRuledOut || !step.IsWithinMargin))

@@ -26,7 +26,8 @@ internal static class UnchangedText
         ? "Nothing was tested: no condition or model variant changed a run."
         : null;
 
-    /// <summary>The model variants under <c>challenge</c> that changed a run; none if no set differs, as there is then no verdict to test.</summary>
+    /// <summary>The model variants under <c>challenge</c> that changed a run; none if no set differs, as there is then
+    /// no verdict to test.</summary>
     public static string[] Tested(ScenarioResult result) => result.Unchanged.NoSetDiffers ? []
         : [.. result.Challenges.Except(result.Unchanged.IdleVariants)];
 

@@ -37,7 +37,8 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         bool isCompared = result.Decision is not null || result.Curve is not null;
         SweepTable? sweep = isCompared && result.IsArmStudy && SweepTrend.HasLines(result) ? new(result) : null;
 
-        // A study shows the rates by kind of start only under one condition, and only if any comparison is of strategies.
+        // A study shows the rates by kind of start only under one condition, and only if any comparison is of
+        // strategies.
         bool hasKinds = !result.IsArmStudy || (isCompared ? ComparesStrategies : result.Conditions.Count == 1);
         string sets = Invariant($"{result.Sets.Count} {(ComparesStrategies ? "strategies" : "sets")}");
         if (result.Conditions.Count > 1) sets += $" x {Count(result.Conditions.Count, "condition")}";

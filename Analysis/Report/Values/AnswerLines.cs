@@ -2,7 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Builds and splits the lines of an Answer, which has one fact per line. An indented line is an item under the heading above it.</summary>
+/// <summary>Builds and splits the lines of an Answer, which has one fact per line. An indented line is an item under
+/// the heading above it.</summary>
 internal static partial class AnswerLines
 {
     public const string Indent = "  ";

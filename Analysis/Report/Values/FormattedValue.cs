@@ -64,7 +64,8 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     /// <summary>The value and its unit alone, for a table that marks bounds in its own way.</summary>
     public RichText Amount => Never is { } waits ? NeverText(waits) : Number + Notation.Unit;
 
-    /// <summary>For a table cell, such as <c>≥ 2.88 s</c> or <c>mean 0.25</c>. It omits "up to", so the heading must say if it is the largest of several.</summary>
+    /// <summary>For a table cell, such as <c>≥ 2.88 s</c> or <c>mean 0.25</c>. It omits "up to", so the heading must
+    /// say if it is the largest of several.</summary>
     public RichText Cell
     {
         get
@@ -138,7 +139,8 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     /// <summary>The longest of some durations, such as the stalls of several runs.</summary>
     public static FormattedValue Longest(IEnumerable<CensoredValue> seconds) => Largest(seconds.Select(Duration));
 
-    /// <summary>The largest of some values, whose population is all of theirs. If any is censored, that one might be the largest, so the result is a lower bound.</summary>
+    /// <summary>The largest of some values, whose population is all of theirs. If any is censored, that one might be
+    /// the largest, so the result is a lower bound.</summary>
     public static FormattedValue Largest(IEnumerable<FormattedValue> values)
     {
         FormattedValue[] all = [.. values];
@@ -161,7 +163,8 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     public FormattedValue Times(double total, Notation notation) =>
         this with { Value = total * Value, Low = total * Low, High = total * High, Notation = notation };
 
-    /// <summary>Adds this value's sign of censoring to any text for it: <c>3 of 10</c> becomes <c>≥ 3 of 10</c>.</summary>
+    /// <summary>Adds this value's sign of censoring to any text for it: <c>3 of 10</c> becomes <c>≥ 3 of
+    /// 10</c>.</summary>
     public RichText Marked(RichText amount)
     {
         if (Never is not null) return Amount;

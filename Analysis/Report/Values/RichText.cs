@@ -5,7 +5,10 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Text that keeps the measured values in it as <see cref="FormattedValue"/>s until <see cref="Text"/> prints
 /// them. Two instances are equal if they print alike.</summary>
-/// <remarks>An interpolated string that is assigned to it keeps its values. As an operand of <c>+</c>, <c>?:</c> or <c>switch</c>, or as the result of a lambda, C# would make it a string first: wrap it in <see cref="Say"/> there. A mark is a shared instance that serves as a separator. It is found by identity, so equal words in users' text are no mark.</remarks>
+/// <remarks>An interpolated string that is assigned to it keeps its values. As an operand of <c>+</c>, <c>?:</c> or
+/// <c>switch</c>, or as the result of a lambda, C# would make it a string first: wrap it in <see cref="Say"/> there. A
+/// mark is a shared instance that serves as a separator. It is found by identity, so equal words in users' text are no
+/// mark.</remarks>
 [InterpolatedStringHandler]
 internal sealed class RichText : IEquatable<RichText>
 {

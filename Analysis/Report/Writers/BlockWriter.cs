@@ -2,7 +2,8 @@ using System.IO;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Writes result blocks to a terminal, in columns under one line of headings. No cell wraps: a label that does not fit gets its own line.</summary>
+/// <summary>Writes result blocks to a terminal, in columns under one line of headings. No cell wraps: a label that does
+/// not fit gets its own line.</summary>
 internal sealed class BlockWriter
 {
     private const string Gap = "  ", RowIndent = "    ";

@@ -141,7 +141,8 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
         return room;
     }
 
-    /// <summary>Breaks a heading after spaces, hyphens and plus signs, but not within square brackets or shortly before a closing parenthesis.</summary>
+    /// <summary>Breaks a heading after spaces, hyphens and plus signs, but not within square brackets or shortly before
+    /// a closing parenthesis.</summary>
     private string[] Wrapped(string heading, int room)
     {
         if (!wordsOfHeadings.TryGetValue(heading, out string[]? words))

@@ -20,7 +20,8 @@ internal sealed class Screen(TextWriter terminal, int columns, int rows) : TextW
     /// <summary>A writer for another stream of the same terminal, whose rows count too.</summary>
     public TextWriter Sharing(TextWriter other) => new Screen(other, columns, rows) { Filled = Filled };
 
-    /// <summary>Keeps an answer for <see cref="EndWithDecisions"/>. A later one to the same question replaces it.</summary>
+    /// <summary>Keeps an answer for <see cref="EndWithDecisions"/>. A later one to the same question replaces
+    /// it.</summary>
     public void Remember(AnswerParts answer)
     {
         if (answer.Decision.Count + answer.Errors.Count > 0) answers[answer.Question] = answer;
@@ -55,7 +56,8 @@ internal sealed class Screen(TextWriter terminal, int columns, int rows) : TextW
 
         public int Rows { get; private set; }
 
-        /// <summary>Counts the rows that a text fills. A long line wraps, and a progress line overwrites itself.</summary>
+        /// <summary>Counts the rows that a text fills. A long line wraps, and a progress line overwrites
+        /// itself.</summary>
         public void Add(ReadOnlySpan<char> text)
         {
             lock (gate)

@@ -6,7 +6,8 @@ using static FlowSim.Scenarios.Evidence.Benchmarks.Bench;
 
 namespace FlowSim.Scenarios.Evidence.Benchmarks;
 
-/// <summary>The single-threaded benchmarks: the speed of consensus by committee size, memory by run length, the event queue alone, an extrapolated week of mainnet, all five roles, and whole commands. Each gives one table.</summary>
+/// <summary>The single-threaded benchmarks: the speed of consensus by committee size, memory by run length, the event
+/// queue alone, an extrapolated week of mainnet, all five roles, and whole commands. Each gives one table.</summary>
 /// <remarks>Repeats are interleaved, so that a temporary slowdown of the machine affects all values equally.</remarks>
 /// <param name="report">Receives progress messages.</param>
 internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationToken cancel)
@@ -146,7 +147,8 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         ];
     }
 
-    /// <summary>The exponent of a power law fitted to the CPU time per block over the committee size, as text.</summary>
+    /// <summary>The exponent of a power law fitted to the CPU time per block over the committee size, as
+    /// text.</summary>
     private string? GrowthExponent(Setup kind, bool checksInvariants)
     {
         IEnumerable<(double, double)> costBySize =

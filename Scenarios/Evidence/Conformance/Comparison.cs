@@ -1,6 +1,8 @@
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Compares FlowSim's outputs with flow-go's recorded ones, field by field, and counts the outcomes. It reports the first mismatches, and what cannot be replayed. A recording consists of cases, and a case of steps; messages name all three.</summary>
+/// <summary>Compares FlowSim's outputs with flow-go's recorded ones, field by field, and counts the outcomes. It
+/// reports the first mismatches, and what cannot be replayed. A recording consists of cases, and a case of steps;
+/// messages name all three.</summary>
 /// <remarks>Floating-point numbers are compared bitwise, so a zero's sign or a last digit counts.</remarks>
 internal sealed class Comparison(TextWriter output, TextWriter error)
 {

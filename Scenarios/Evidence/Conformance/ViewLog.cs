@@ -42,7 +42,8 @@ internal sealed class ViewLog : IProbe
         return [.. times.Zip(times.Skip(1), (first, next) => (double)(next - first))];
     }
 
-    /// <summary>One view. Times are in seconds, and the lists have one for each node that entered the view or finalized its block.</summary>
+    /// <summary>One view. Times are in seconds, and the lists have one for each node that entered the view or finalized
+    /// its block.</summary>
     internal sealed class Entry
     {
         public Block? Block { get; set; }

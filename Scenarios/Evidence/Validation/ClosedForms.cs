@@ -5,7 +5,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Precomputed values of closed-form formulas (Scenarios/Data/closed-forms.csv: id, parameters, value).</summary>
+/// <summary>Precomputed values of closed-form formulas (Scenarios/Data/closed-forms.csv: id, parameters,
+/// value).</summary>
 internal static class ClosedForms
 {
     private static readonly Dictionary<string, double> Values = OwnFile.Rows("closed-forms.csv")

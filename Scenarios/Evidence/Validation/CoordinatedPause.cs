@@ -4,7 +4,9 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Compares the execution pause of a height-coordinated upgrade with mainnet's recorded pauses. It simulates four procedures: a node either loads its state in process or connects to a ledger service, and restarts either at once or by hand. The <c>Why</c> constants say why each comparison is no independent evidence.</summary>
+/// <summary>Compares the execution pause of a height-coordinated upgrade with mainnet's recorded pauses. It simulates
+/// four procedures: a node either loads its state in process or connects to a ledger service, and restarts either at
+/// once or by hand. The <c>Why</c> constants say why each comparison is no independent evidence.</summary>
 internal sealed class CoordinatedPause : IPublishedFigures
 {
     private const string SourcePrefix = "agendas of onflow/flow, mean of ";
@@ -115,7 +117,8 @@ internal sealed class CoordinatedPause : IPublishedFigures
     private static double[] PairedDifferences(Swap slower, Swap faster) =>
         [.. slower.Minutes.Zip(faster.Minutes, (more, less) => more - less)];
 
-    /// <summary>The expected second-shortest reaction time of the execution nodes' operators, in minutes. A seal needs the results of two nodes.</summary>
+    /// <summary>The expected second-shortest reaction time of the execution nodes' operators, in minutes. A seal needs
+    /// the results of two nodes.</summary>
     private static double SecondShortestDelay(int nodes) =>
         ClosedForms.Value(string.Create(CultureInfo.InvariantCulture, $"HCU-RETURN-{nodes}")) / SecondsPerMinute;
 

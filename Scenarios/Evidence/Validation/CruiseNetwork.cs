@@ -4,7 +4,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>The setup of the plots that flow-go's authors published for the block-time controller (cruise control): 483,000 views a week, views of 0.47 to 2.01 s. The plots show the controller's error, the seconds by which the epoch is projected to end late.</summary>
+/// <summary>The setup of the plots that flow-go's authors published for the block-time controller (cruise control):
+/// 483,000 views a week, views of 0.47 to 2.01 s. The plots show the controller's error, the seconds by which the epoch
+/// is projected to end late.</summary>
 /// <remarks>
 /// The view duration limits come from flow-go's regression test (block_time_controller_test.go); the plots state none.
 /// The plots start in steady state, while a run publishes its first blocks immediately, so 500 views are skipped.
@@ -201,7 +203,8 @@ internal sealed class CruiseDisturbance : IPublishedFigures
             [.. swings.Select(run => run.Unsteady)]);
     }
 
-    /// <summary>The largest and smallest error after the long views, in seconds, and the share of later views whose error exceeds 0.2 s.</summary>
+    /// <summary>The largest and smallest error after the long views, in seconds, and the share of later views whose
+    /// error exceeds 0.2 s.</summary>
     internal sealed record Swing(double Peak, double Undershoot, double Unsteady)
     {
         public static Swing Of(ErrorCurve curve) => new(curve.Max(From, To), curve.Min(From, To),

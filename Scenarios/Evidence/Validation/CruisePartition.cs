@@ -3,7 +3,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Compares the block-time controller's response to a 100 s stall, with some leaders offline, with figure 000 of flow-go's authors. The controller's error is the seconds by which the epoch is projected to end late. It peaks after the stall, crosses zero, and undershoots.</summary>
+/// <summary>Compares the block-time controller's response to a 100 s stall, with some leaders offline, with figure 000
+/// of flow-go's authors. The controller's error is the seconds by which the epoch is projected to end late. It peaks
+/// after the stall, crosses zero, and undershoots.</summary>
 internal sealed class CruisePartition : IPublishedFigures
 {
     private const string Source = "cruise-control figure 000";
@@ -18,12 +20,14 @@ internal sealed class CruisePartition : IPublishedFigures
     /// </summary>
     private const double RecoveryViewTime = CruiseNetwork.Tau - 100 / (PublishedCrossing - PublishedStart);
 
-    /// <summary>The share of views that must time out to give that mean, if all others are as short as possible.</summary>
+    /// <summary>The share of views that must time out to give that mean, if all others are as short as
+    /// possible.</summary>
     private static readonly double LostShare =
         (RecoveryViewTime - CruiseNetwork.ShortestView) / (CruiseNetwork.Timeout - CruiseNetwork.ShortestView);
 
     /// <summary>
-    /// The number of offline nodes that this share implies, as a view fails if its leader or the next one is offline. It is rounded down, as backoff makes failed views longer than the formula assumes.
+    /// The number of offline nodes that this share implies, as a view fails if its leader or the next one is offline.
+    /// It is rounded down, as backoff makes failed views longer than the formula assumes.
     /// </summary>
     private static readonly int Offline = (int)(Nodes * (1 - Math.Sqrt(1 - LostShare)));
 
@@ -95,7 +99,8 @@ internal sealed class CruisePartition : IPublishedFigures
         };
     }
 
-    /// <summary>The largest error, the view (numbered as in the plot) in which it crosses zero, and the smallest error in the next 100 views.</summary>
+    /// <summary>The largest error, the view (numbered as in the plot) in which it crosses zero, and the smallest error
+    /// in the next 100 views.</summary>
     internal sealed record Rebound(double Peak, double Crossing, double Undershoot)
     {
         public static Rebound Of(ErrorCurve curve)

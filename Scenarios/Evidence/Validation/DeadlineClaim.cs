@@ -1,6 +1,7 @@
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Tests the working group's claim that an epoch still ends on time with 10 to 15 % faulty nodes, and finds the largest share at which it does.</summary>
+/// <summary>Tests the working group's claim that an epoch still ends on time with 10 to 15 % faulty nodes, and finds
+/// the largest share at which it does.</summary>
 internal sealed class DeadlineClaim : IPublishedFigures
 {
     private const string Source = "working group, 2024-04-25";

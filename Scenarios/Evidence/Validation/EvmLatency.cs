@@ -114,7 +114,8 @@ internal sealed class EvmLatency : IPublishedFigures
         private readonly List<(TransactionId Id, SimTime At)> accepted = [];
         private readonly Dictionary<TransactionId, SimTime> executed = [];
 
-        /// <summary>The times in ascending order, without the transactions accepted shortly before the run's end. One that was never executed counts with its age.</summary>
+        /// <summary>The times in ascending order, without the transactions accepted shortly before the run's end. One
+        /// that was never executed counts with its age.</summary>
         public double[] Seconds { get; private set; } = [];
 
         public void On(in TraceEvent entry)

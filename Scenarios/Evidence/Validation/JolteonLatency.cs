@@ -3,7 +3,9 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Scenarios.Evidence.Validation;
 
 /// <summary>
-/// Compares consensus latency with the testbed of Jolteon, the protocol on which Flow's consensus is based, and, without processing time, with round-trip times. The string constants below say why a comparison is a fit or not comparable.
+/// Compares consensus latency with the testbed of Jolteon, the protocol on which Flow's consensus is based, and,
+/// without processing time, with round-trip times. The string constants below say why a comparison is a fit or not
+/// comparable.
 /// </summary>
 internal sealed class JolteonLatency : IPublishedFigures
 {

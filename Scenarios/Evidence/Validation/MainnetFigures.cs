@@ -5,7 +5,9 @@ using static FlowSim.Scenarios.Evidence.Validation.RunFigures;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Compares the built-in profiles with published mainnet values: the protocol runtime, which is the time that a view needs without any publication delay, and the gain in finality when the Crescendo upgrade shortened the target view time from 1,250 to 800 ms.</summary>
+/// <summary>Compares the built-in profiles with published mainnet values: the protocol runtime, which is the time that
+/// a view needs without any publication delay, and the gain in finality when the Crescendo upgrade shortened the target
+/// view time from 1,250 to 800 ms.</summary>
 internal sealed class MainnetFigures : IPublishedFigures
 {
     private const string Source = "working group, 2024";

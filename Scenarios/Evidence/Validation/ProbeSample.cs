@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>A latency that the hourly probe measures, and the metrics that correspond to it. The probe is a real client that sent a transaction to mainnet and testnet every hour, and timed it.</summary>
+/// <summary>A latency that the hourly probe measures, and the metrics that correspond to it. The probe is a real client
+/// that sent a transaction to mainnet and testnet every hour, and timed it.</summary>
 /// <param name="Id">Its name in Data/probe-quantiles.csv and in the ids of its values.</param>
 /// <param name="Metrics">The metrics of its p10, p50, p90 and p99.</param>
 /// <param name="Margin">The equivalence margin from p10 to p90, s.</param>
@@ -68,7 +69,8 @@ internal sealed record ProbeSample(string Network, string Sample, string Name, s
            select Invariant($"| {latency.Name} | {month.Name} | {month.Probes} | {string.Join(" | ", cells)} |"),
     ];
 
-    /// <summary>Reads a latency's rows. The columns are network, sample, quantity, month, n and the quantiles.</summary>
+    /// <summary>Reads a latency's rows. The columns are network, sample, quantity, month, n and the
+    /// quantiles.</summary>
     private IEnumerable<ProbedMonth> Months(ProbedLatency latency) => OwnFile.Rows("probe-quantiles.csv")
         .Where(row => (row[0].Text, row[1].Text, row[2].Text).Equals((Network, Sample, latency.Id)))
         .Select(row => new ProbedMonth(row[3].Text, int.Parse(row[4].Text, CultureInfo.InvariantCulture),

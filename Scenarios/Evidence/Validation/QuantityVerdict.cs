@@ -10,7 +10,8 @@ internal sealed record MeasuredQuantity(string Network, string Name);
 internal sealed record QuantityVerdict(
     MeasuredQuantity Quantity, IReadOnlyList<ValidationResult> Values, IReadOnlyList<string> Families)
 {
-    /// <summary>The quantity gets the first of these verdicts that any of its values has. So a miss outweighs any match, and a value that is evidence outweighs those that are not.</summary>
+    /// <summary>The quantity gets the first of these verdicts that any of its values has. So a miss outweighs any
+    /// match, and a value that is evidence outweighs those that are not.</summary>
     private static readonly FigureVerdict[] Precedence =
     [
         FigureVerdict.Differs, FigureVerdict.Undecided, FigureVerdict.Agrees, FigureVerdict.Fit, FigureVerdict.Unlike,

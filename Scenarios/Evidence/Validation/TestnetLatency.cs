@@ -2,7 +2,8 @@ using static FlowSim.Scenarios.Evidence.Validation.ProbedLatency;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Compares transaction latency with a testnet probe, on which nothing is fitted. <c>Submission</c>, <c>Executed</c>, <c>Sealed</c> and <c>Balance</c> are the kinds of <see cref="ProbedLatency"/>.</summary>
+/// <summary>Compares transaction latency with a testnet probe, on which nothing is fitted. <c>Submission</c>,
+/// <c>Executed</c>, <c>Sealed</c> and <c>Balance</c> are the kinds of <see cref="ProbedLatency"/>.</summary>
 internal sealed class TestnetLatency : IPublishedFigures
 {
     private const string ServeCall =

@@ -6,7 +6,8 @@ using static FlowSim.Scenarios.Evidence.Validation.RunFigures;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Compares transaction latency with a mainnet probe and the working group's projections. <c>Submission</c>, <c>Executed</c> and <c>Sealed</c> are the kinds of <see cref="ProbedLatency"/>.</summary>
+/// <summary>Compares transaction latency with a mainnet probe and the working group's projections. <c>Submission</c>,
+/// <c>Executed</c> and <c>Sealed</c> are the kinds of <see cref="ProbedLatency"/>.</summary>
 internal sealed class TransactionLatency : IPublishedFigures
 {
     /// <summary>The median's index in a latency's quantiles, which are p10, p50, p90 and p99.</summary>

@@ -11,7 +11,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Job queue for a validation family's runs, which execute in parallel. A family first schedules its runs, and gets for each batch a function that returns the values once <see cref="DoAll"/> has finished.</summary>
+/// <summary>Job queue for a validation family's runs, which execute in parallel. A family first schedules its runs, and
+/// gets for each batch a function that returns the values once <see cref="DoAll"/> has finished.</summary>
 /// <remarks>
 /// Jobs are delegates and cannot be serialized, so each worker process rebuilds the queue from the family.
 /// </remarks>

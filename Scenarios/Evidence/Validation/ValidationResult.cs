@@ -84,7 +84,8 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
     /// <summary>The measured quantity that it is a value of; null to group it by its source and description.</summary>
     internal MeasuredQuantity? Quantity { get; init; }
 
-    /// <summary>Distinguishes this value from the quantity's others, such as "p90"; empty if it is the only one.</summary>
+    /// <summary>Distinguishes this value from the quantity's others, such as "p90"; empty if it is the only
+    /// one.</summary>
     internal string Label { get; init; } = "";
 
     /// <summary>The simulated value, with its CI and n.</summary>
@@ -120,7 +121,8 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
     internal ValidationResult AsUnlike(string reason) =>
         this with { Verdict = FigureVerdict.Unlike, Explanation = reason };
 
-    /// <summary>Assigns this value to a measured quantity, whose values share one verdict in the report's summary.</summary>
+    /// <summary>Assigns this value to a measured quantity, whose values share one verdict in the report's
+    /// summary.</summary>
     internal ValidationResult About(MeasuredQuantity quantity, string label = "") =>
         this with { Quantity = quantity, Label = label };
 

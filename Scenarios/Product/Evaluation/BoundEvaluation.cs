@@ -8,7 +8,9 @@ namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Judges a scenario's bounds: its expectations (<c>expect</c>), which can fail the command, and its
 /// <c>limits</c>, which exclude sets from the ranking.</summary>
-/// <remarks>The result shows the verdicts over all cached runs. But only the runs that the command selected, as with <c>--seed</c>, can fail it. A bound with <c>than</c> applies to the difference from a reference set, paired by seed.</remarks>
+/// <remarks>The result shows the verdicts over all cached runs. But only the runs that the command selected, as with
+/// <c>--seed</c>, can fail it. A bound with <c>than</c> applies to the difference from a reference set, paired by
+/// seed.</remarks>
 internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
 {
     /// <summary>Every bound in each set and condition that has runs, the expectations first.</summary>
@@ -41,7 +43,8 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
         }
     }
 
-    /// <summary>The status that a missed expectation causes. A grid exists to show which cells fail, so a miss there does not fail the command, unless the grid comes from an upgrade study.</summary>
+    /// <summary>The status that a missed expectation causes. A grid exists to show which cells fail, so a miss there
+    /// does not fail the command, unless the grid comes from an upgrade study.</summary>
     private ResultStatus StatusOfMiss =>
         scenarioRuns.Scenario.Grid is null || scenarioRuns.IsStudy ? ResultStatus.CheckFailed : ResultStatus.Ok;
 
@@ -51,7 +54,8 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
         field ??= JudgeInEachCondition(variant => Expectations(variant.OnlyRequested));
 
     /// <summary>Judges a scenario's expectations in some of its runs.</summary>
-    /// <param name="paired">Given a reference set, returns the runs including that set's; null to use <paramref name="variant"/> as it is.</param>
+    /// <param name="paired">Given a reference set, returns the runs including that set's; null to use
+    /// <paramref name="variant"/> as it is.</param>
     public static IEnumerable<BoundResult> Expectations(
         Scenario scenario, VariantRuns variant, Func<string, VariantRuns>? paired = null) =>
         from entry in scenario.Expectations.Index()

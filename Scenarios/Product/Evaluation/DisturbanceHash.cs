@@ -5,10 +5,13 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Identifies a run's temporary disturbances: faults, load steps, gradual live changes and upgrade actions. They divide a run into the periods before, during and after, so two sets' periods are comparable only if their hashes are equal.</summary>
+/// <summary>Identifies a run's temporary disturbances: faults, load steps, gradual live changes and upgrade actions.
+/// They divide a run into the periods before, during and after, so two sets' periods are comparable only if their
+/// hashes are equal.</summary>
 internal static class DisturbanceHash
 {
-    /// <summary>Hashes the disturbances. It leaves out which image a rollout installs and which values a live change sets, as those are what the sets compare.</summary>
+    /// <summary>Hashes the disturbances. It leaves out which image a rollout installs and which values a live change
+    /// sets, as those are what the sets compare.</summary>
     public static string Compute(RunSpec spec)
     {
         List<object?> inputs =

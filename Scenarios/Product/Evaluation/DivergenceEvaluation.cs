@@ -6,7 +6,9 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Computes a scenario's divergence result from its runs: how often nodes diverged during an upgrade. Each parameter set in each model variant is one arm of the result. In a grid, a set is a cell, whose name has three parts: strategy, case and sensitivity.</summary>
+/// <summary>Computes a scenario's divergence result from its runs: how often nodes diverged during an upgrade. Each
+/// parameter set in each model variant is one arm of the result. In a grid, a set is a cell, whose name has three
+/// parts: strategy, case and sensitivity.</summary>
 internal static class DivergenceEvaluation
 {
     /// <summary>The parts of a grid cell's name.</summary>
@@ -67,7 +69,8 @@ internal static class DivergenceEvaluation
             [.. run.Set.Cell.SkipLast(1), run.Set.Cell[^1] + VariantSuffixOf(run, scenario)];
     }
 
-    /// <summary>A run's images as the scenario writes them, before time compression raises the shares of chunks that they affect.</summary>
+    /// <summary>A run's images as the scenario writes them, before time compression raises the shares of chunks that
+    /// they affect.</summary>
     private static IEnumerable<Image> RealImages(PlannedRun run) => run.Scenario.Compression is null
         ? run.Spec.Upgrade!.Images
         : run.EffectiveScenario.Upgrade!.ImageTexts.Select(text => text.Image);

@@ -17,12 +17,14 @@ internal sealed record EvaluationPlan
 
     private readonly Lazy<DivergenceWindow> window;
 
-    /// <summary>Whether the scenario compares the recovery times from a planned change, so that sets without one are controls.</summary>
+    /// <summary>Whether the scenario compares the recovery times from a planned change, so that sets without one are
+    /// controls.</summary>
     private readonly Lazy<bool> hasControls;
 
     private readonly Lazy<Dictionary<string, PlannedRun>> firstRuns;
 
-    /// <param name="planned">Returns at least one planned run of each set, the first seed first. Planning is slow, so it is called only when needed.</param>
+    /// <param name="planned">Returns at least one planned run of each set, the first seed first. Planning is slow, so
+    /// it is called only when needed.</param>
     public EvaluationPlan(Scenario scenario, Func<IEnumerable<PlannedRun>> planned)
     {
         Scenario = scenario;
@@ -37,7 +39,9 @@ internal sealed record EvaluationPlan
 
     public Scenario Scenario { get; }
 
-    /// <summary>Whether runs get the metrics that are measured over the <see cref="Window"/>, such as divergence rates. Only upgrade studies and scenarios that need one do, as each further metric would change the adjusted p-values of the others.</summary>
+    /// <summary>Whether runs get the metrics that are measured over the <see cref="Window"/>, such as divergence rates.
+    /// Only upgrade studies and scenarios that need one do, as each further metric would change the adjusted p-values
+    /// of the others.</summary>
     public bool HasWindowMetrics { get; init; }
 
     public bool HasUpgrade => firstRuns.Value.Values.Any(run => run.Spec.Upgrade is not null);
@@ -68,7 +72,8 @@ internal sealed record EvaluationPlan
             ?? StudyClock.Inferred(compression, run.Spec.Upgrade?.Operators);
     }
 
-    /// <summary>Whether a run's recovery time is that from a planned change of consensus, and not from a temporary fault.</summary>
+    /// <summary>Whether a run's recovery time is that from a planned change of consensus, and not from a temporary
+    /// fault.</summary>
     private static bool RecoversFromChange(PlannedRun run)
     {
         if (!PlansChange(run.Spec)) return false;
@@ -76,7 +81,8 @@ internal sealed record EvaluationPlan
         return !recoversFromFault;
     }
 
-    /// <summary>Whether a run plans anything that may change consensus, such as a rollout. Scripted recoveries do not count, as they act only after a halt.</summary>
+    /// <summary>Whether a run plans anything that may change consensus, such as a rollout. Scripted recoveries do not
+    /// count, as they act only after a halt.</summary>
     private static bool PlansChange(RunSpec spec) => PlannedDisturbances.MayChangeConsensus(
         spec.Upgrade is { } upgrade ? spec with { Upgrade = upgrade with { Recoveries = [] } } : spec);
 }

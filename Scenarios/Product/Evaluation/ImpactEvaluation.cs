@@ -36,7 +36,8 @@ internal static class ImpactEvaluation
         };
     }
 
-    /// <summary>An arm's impact. The transactions' latencies are listed last, unless the release changes pipeline settings or flags.</summary>
+    /// <summary>An arm's impact. The transactions' latencies are listed last, unless the release changes pipeline
+    /// settings or flags.</summary>
     private static RolloutImpact? ImpactOf(ArmRuns arm, ImpactPeriods periods)
     {
         var impact = RolloutImpact.Of(arm.Runs, periods);

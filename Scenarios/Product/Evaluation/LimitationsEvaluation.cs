@@ -6,10 +6,15 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Judges which of the four known limitations of Flow's upgrades one mechanism (a strategy with its settings) overcomes, and which of the working group's three goals it meets. It uses orderings: runs that place an event, such as a restart or a restore, in each order relative to the activation. The grid's scoreboard judges the criteria that need no ordering.</summary>
+/// <summary>Judges which of the four known limitations of Flow's upgrades one mechanism (a strategy with its settings)
+/// overcomes, and which of the working group's three goals it meets. It uses orderings: runs that place an event, such
+/// as a restart or a restore, in each order relative to the activation. The grid's scoreboard judges the criteria that
+/// need no ordering.</summary>
 internal sealed class LimitationsEvaluation(GridStudy grid, string name)
 {
-    /// <summary>The numbers of the limitations, named for what overcomes them: all roles are upgraded, no node stops although operators follow the plan, joining nodes learn of the upgrade, and a node refuses blocks for which it is too new.</summary>
+    /// <summary>The numbers of the limitations, named for what overcomes them: all roles are upgraded, no node stops
+    /// although operators follow the plan, joining nodes learn of the upgrade, and a node refuses blocks for which it
+    /// is too new.</summary>
     private const int AllRoles = 1, NoStandby = 2, ReachesJoiners = 3, RefusesTooNew = 4;
 
     /// <summary>The numbers of the goals.</summary>

@@ -4,7 +4,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Finds the live changes (flow-go's <c>set-config</c> on running nodes) that some nodes missed, lost at a restart or refused, and those that a run ended too early for.</summary>
+/// <summary>Finds the live changes (flow-go's <c>set-config</c> on running nodes) that some nodes missed, lost at a
+/// restart or refused, and those that a run ended too early for.</summary>
 internal static class LiveChangeSearch
 {
     public static IEnumerable<ResultProblem> FindAll(ScenarioRuns runs) =>
@@ -32,7 +33,8 @@ internal static class LiveChangeSearch
         return [Problem(kind, [.. affected.Select(run => run.Key)], runs.Length, detail) with { Nodes = max }];
     }
 
-    /// <summary>Reports each run's first change that ends after the run. Runs with the same change share a problem.</summary>
+    /// <summary>Reports each run's first change that ends after the run. Runs with the same change share a
+    /// problem.</summary>
     private static IEnumerable<ResultProblem> Late(CompletedRun[] runs) =>
         from completed in runs
         let end = new SimTime(completed.Record.EndedAtNanoseconds)

@@ -38,7 +38,8 @@ internal static class OverloadSearch
         return trends.Concat(OfStages(runs).Where(stage => !trends.Any(trend => trend.Set == stage.Set)));
     }
 
-    /// <summary>The pipeline stages whose median load in a set exceeds 1, their capacity. Forked runs do not count.</summary>
+    /// <summary>The pipeline stages whose median load in a set exceeds 1, their capacity. Forked runs do not
+    /// count.</summary>
     private static IEnumerable<ResultProblem> OfStages(ScenarioRuns runs) =>
         from cell in runs.Measured.Where(run => run.ForkedSince is null)
             .GroupBy(run => run.Key.Set)

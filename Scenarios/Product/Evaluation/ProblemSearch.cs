@@ -12,7 +12,10 @@ namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Finds halts, forks, failed runs, early ends, overloads and missed expectations in a scenario's runs.
 /// </summary>
-/// <remarks>All cached runs are searched, but only those that the command asked for affect its exit code: a problem that only other runs have is marked <c>IsUnselected</c>. A failed run whose failure <c>IsResult</c> violated an invariant because more nodes were faulty than the protocol tolerates; any other is a lost worker or a bug. An arm is one set's part of a divergence result.</remarks>
+/// <remarks>All cached runs are searched, but only those that the command asked for affect its exit code: a problem
+/// that only other runs have is marked <c>IsUnselected</c>. A failed run whose failure <c>IsResult</c> violated an
+/// invariant because more nodes were faulty than the protocol tolerates; any other is a lost worker or a bug. An arm is
+/// one set's part of a divergence result.</remarks>
 internal static class ProblemSearch
 {
     /// <summary>The problems in the base case and all model variants, most severe kind first.</summary>

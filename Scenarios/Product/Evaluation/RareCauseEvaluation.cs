@@ -7,7 +7,10 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>
-/// Computes risks and problems of a study whose seeds are stratified by a rare event (<c>rare-cause</c>), such as a restore during the upgrade. A stratum has the seeds with the same kind of event and the same range of lost nodes. Strata are never pooled. The seeds are either screened, and then supplemented by ordinary ones, or have the event with a known probability.
+/// Computes risks and problems of a study whose seeds are stratified by a rare event (<c>rare-cause</c>), such as a
+/// restore during the upgrade. A stratum has the seeds with the same kind of event and the same range of lost nodes.
+/// Strata are never pooled. The seeds are either screened, and then supplemented by ordinary ones, or have the event
+/// with a known probability.
 /// </summary>
 internal static class RareCauseEvaluation
 {

@@ -8,7 +8,8 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Collects the rows of <c>all-runs.csv</c>, one per run. A row also has its set's levels: the value of each factor that the scenario varies, such as the strategy or a swept input.</summary>
+/// <summary>Collects the rows of <c>all-runs.csv</c>, one per run. A row also has its set's levels: the value of each
+/// factor that the scenario varies, such as the strategy or a swept input.</summary>
 internal static class RunRows
 {
     /// <summary>Every run behind an outcome, and those that failed.</summary>
@@ -27,7 +28,8 @@ internal static class RunRows
     public static RunRow[] List(ScenarioRuns runs, RareCauseResult? rareCause,
         Func<string, IReadOnlyList<FactorLevel>> factors)
     {
-        // A run takes its divergence counts from the first result that has it. That is the printed one, which covers the conditions too.
+        // A run takes its divergence counts from the first result that has it. That is the printed one, which covers
+        // the conditions too.
         IEnumerable<DivergenceResult?> results = runs.Variants.Prepend(runs).Select(variant => variant.Divergence)
             .Concat(rareCause?.Samples.Select(sample => sample.Result) ?? []);
         ILookup<RunKey, CountedRun> counted = results.SelectMany(result => result?.Arms ?? [])

@@ -33,7 +33,8 @@ internal sealed class SameRuns
     /// <summary>The digests of all seeds, by which equal sets can be grouped.</summary>
     public string Digests { get; }
 
-    /// <summary>Whether the set overrides a value that the model variant changes, so that its runs do not test that change.</summary>
+    /// <summary>Whether the set overrides a value that the model variant changes, so that its runs do not test that
+    /// change.</summary>
     public bool EscapesVariant => runs[0].Record.Measurement.EscapesVariant;
 
     private Scenario Scenario => runs[0].Run.Scenario;

@@ -94,7 +94,8 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
     /// <summary>Whether the outcome's runs come from several model variants.</summary>
     public bool HasVariants => Command is ReportingCommands.Sensitivity or ReportingCommands.Robustness;
 
-    /// <summary>Whether a file with one row per run is written: by <c>run</c>, and by <c>compare</c> for an upgrade study.</summary>
+    /// <summary>Whether a file with one row per run is written: by <c>run</c>, and by <c>compare</c> for an upgrade
+    /// study.</summary>
     public bool HasRunsFile =>
         Runs.Count > 0 && !HasVariants && (Command is ReportingCommands.Run || Result.IsArmStudy);
 }

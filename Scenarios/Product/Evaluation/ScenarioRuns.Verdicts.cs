@@ -4,7 +4,9 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <content>The comparisons of the parameter sets. ScenarioRuns.cs loads and selects the runs. A condition is a variant in which the sets are also ranked, and a challenge is one in which the verdict must hold. The primary metrics are those under <c>decides</c>; <c>Criteria.Deciding</c> supplies median finality if there are none.</content>
+/// <content>The comparisons of the parameter sets. ScenarioRuns.cs loads and selects the runs. A condition is a variant
+/// in which the sets are also ranked, and a challenge is one in which the verdict must hold. The primary metrics are
+/// those under <c>decides</c>; <c>Criteria.Deciding</c> supplies median finality if there are none.</content>
 internal sealed partial record ScenarioRuns
 {
     /// <summary>The verdicts in the variants under <c>challenge</c>.</summary>
@@ -19,7 +21,8 @@ internal sealed partial record ScenarioRuns
     /// </summary>
     public StudyComparison Comparison => CompareWith([]);
 
-    /// <summary>As <see cref="Comparison"/>, but the given metrics are also judged in each period of a disturbance.</summary>
+    /// <summary>As <see cref="Comparison"/>, but the given metrics are also judged in each period of a
+    /// disturbance.</summary>
     internal StudyComparison CompareWith(IEnumerable<string> metrics) =>
         Judge(Scenario.Criteria with { Named = [.. metrics, .. Scenario.NamedMetrics.Select(metric => metric.Name)] });
 
@@ -68,7 +71,8 @@ internal sealed partial record ScenarioRuns
             .Distinct().Select(metric => CostStudy.Of(new VariantRuns(Condition, Comparable), RunsByCondition, metric)),
     ];
 
-    /// <summary>The comparison of sets in the base case and every simulated model variant. It ranks by the first primary metric, in its first ranking period if it has any.</summary>
+    /// <summary>The comparison of sets in the base case and every simulated model variant. It ranks by the first
+    /// primary metric, in its first ranking period if it has any.</summary>
     public RobustnessStudy Robustness => RobustnessStudy.Of(
         RankingPeriods(PrimaryMetrics.First()).FirstOrDefault(PrimaryMetrics.First()),
         [
@@ -113,7 +117,8 @@ internal sealed partial record ScenarioRuns
     private IReadOnlyList<SetLimit> Limits => [.. WrittenLimits
         .Where(limit => limit.HoldsIn(Condition) || RunsByCondition.Any(runs => limit.HoldsIn(runs.Condition)))];
 
-    /// <summary>All of the scenario's <c>limits</c>. A limit on downtime is not checked in conditions that have a probability, as the base case's expected downtime includes those.</summary>
+    /// <summary>All of the scenario's <c>limits</c>. A limit on downtime is not checked in conditions that have a
+    /// probability, as the base case's expected downtime includes those.</summary>
     internal IEnumerable<SetLimit> WrittenLimits => Scenario.Limits.Select(limit => limit.AsSetLimit)
         .Select(limit => limit.Limit.Metric != WindowMetrics.Downtime ? limit
             : limit with { NotIn = [.. Scenario.Chances.All.Select(chance => chance.Condition)] });

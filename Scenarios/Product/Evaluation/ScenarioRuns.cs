@@ -11,8 +11,11 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>The input of evaluation: the cached runs of one scenario, from this command and earlier ones. The base case holds one more instance for each of its model variants.</summary>
-/// <remarks>This part loads the runs, selects among them, and gives their measurements in the forms that the evaluations need. ScenarioRuns.Verdicts.cs compares the sets. A violation is a run that failed because more nodes were faulty than the protocol tolerates (<c>Failure.IsResult</c>).</remarks>
+/// <summary>The input of evaluation: the cached runs of one scenario, from this command and earlier ones. The base case
+/// holds one more instance for each of its model variants.</summary>
+/// <remarks>This part loads the runs, selects among them, and gives their measurements in the forms that the
+/// evaluations need. ScenarioRuns.Verdicts.cs compares the sets. A violation is a run that failed because more nodes
+/// were faulty than the protocol tolerates (<c>Failure.IsResult</c>).</remarks>
 /// <param name="Planned">The number of planned runs.</param>
 /// <param name="Completed">The cached runs: the baseline's, and then the others in plan order.</param>
 internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IReadOnlyList<CompletedRun> Completed)
@@ -102,10 +105,12 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
             .AddExpectedDowntime(Completed, variants.SelectMany(variant => variant.Completed)),
     };
 
-    /// <summary>The control: the runs of a scenario's only set, repeated without its faults and operators' mistakes; null for none.</summary>
+    /// <summary>The control: the runs of a scenario's only set, repeated without its faults and operators' mistakes;
+    /// null for none.</summary>
     internal ScenarioRuns? Control { get; private init; }
 
-    /// <summary>Adds the control, but only if it has a cached run for every seed. Otherwise, it would also differ from the set by chance.</summary>
+    /// <summary>Adds the control, but only if it has a cached run for every seed. Otherwise, it would also differ from
+    /// the set by chance.</summary>
     internal ScenarioRuns WithControl(Func<PlannedRun, RunRecord?> find)
     {
         List<(PlannedRun Run, RunRecord Record)> found = [];
@@ -122,7 +127,8 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         return this with { Control = this with { Completed = runs, Divergence = divergence, Failures = [] } };
     }
 
-    /// <summary>Whether a scenario's reports need per-view data. Those of maps, grids and upgrade studies do not.</summary>
+    /// <summary>Whether a scenario's reports need per-view data. Those of maps, grids and upgrade studies do
+    /// not.</summary>
     internal static bool ShowsViews(Scenario scenario) => scenario is { Map: null, Grid: null, Arms.Count: 0 };
 
     /// <summary>Restricts a study to some seeds and recomputes its divergence result.</summary>

@@ -5,7 +5,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Finds the inputs that changed nothing: the sets, sweep levels, conditions and model variants whose runs equal those of their baseline in every seed. A variant may combine several parts, such as a condition and another assumption, and each part is tested on its own.</summary>
+/// <summary>Finds the inputs that changed nothing: the sets, sweep levels, conditions and model variants whose runs
+/// equal those of their baseline in every seed. A variant may combine several parts, such as a condition and another
+/// assumption, and each part is tested on its own.</summary>
 internal sealed class UnchangedSearch
 {
     private readonly Scenario scenario;
@@ -75,7 +77,8 @@ internal sealed class UnchangedSearch
            select (variant.Sets[set], variant.Sets[reference]),
     ];
 
-    /// <summary>The sets whose runs equal those of the first set or, in a sweep, those of an earlier set that differs in at most one factor.</summary>
+    /// <summary>The sets whose runs equal those of the first set or, in a sweep, those of an earlier set that differs
+    /// in at most one factor.</summary>
     private IEnumerable<UnchangedInput> FindUnchangedSets()
     {
         Dictionary<string, SameRuns> baseCase = variantRuns[0].Sets;
@@ -93,7 +96,8 @@ internal sealed class UnchangedSearch
             other == sets[0] || (levels[set].Length > 0 && DifferingLevels(set, other).Length <= 1);
     }
 
-    /// <summary>The levels of a map or grid that changed nothing. Single cells often coincide, as at a level of zero, so a level counts only if all its cells equal those of the factor's first level.</summary>
+    /// <summary>The levels of a map or grid that changed nothing. Single cells often coincide, as at a level of zero,
+    /// so a level counts only if all its cells equal those of the factor's first level.</summary>
     private IEnumerable<UnchangedInput> FindUnchangedLevels() =>
         from factor in levels[sets[0]].Index()
         let first = sets.Where(set => levels[set][factor.Index] == factor.Item).ToArray()

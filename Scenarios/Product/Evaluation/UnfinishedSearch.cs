@@ -7,7 +7,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Finds what a scenario's runs ended too early to observe: the return of offline nodes, and the effect of late actions. None of these problems affects the exit code. A node's <c>Absence</c> lasts from <c>Since</c>, when it stopped, until <c>Start</c>, when it is due to start again.</summary>
+/// <summary>Finds what a scenario's runs ended too early to observe: the return of offline nodes, and the effect of
+/// late actions. None of these problems affects the exit code. A node's <c>Absence</c> lasts from <c>Since</c>, when it
+/// stopped, until <c>Start</c>, when it is due to start again.</summary>
 /// <param name="divergence">The divergence result that covers the runs; null for none.</param>
 internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResult? divergence)
 {
@@ -56,7 +58,8 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
         if (spec.Upgrade is not null) return UnobservedNode.FindAll(completed.Record.Measurement, spec, end, Window);
         return UnobservedNode.FindAll(completed.Record.Measurement, spec, end, window: null).Where(IsNotable);
 
-        // A fault that ends with the run is meant to be permanent. Random outages occur however long a run is, so they matter only if they typically last over half of it.
+        // A fault that ends with the run is meant to be permanent. Random outages occur however long a run is, so they
+        // matter only if they typically last over half of it.
         bool IsNotable(UnobservedNode node) => node.Absence.Cause is StopCause.Fault
             ? node.Absence.Start != end
             : TimeOffline(spec, node, MedianDraw).Times(2) > end - SimTime.Zero;

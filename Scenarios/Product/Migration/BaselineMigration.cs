@@ -9,7 +9,8 @@ namespace FlowSim.Scenarios;
 /// <summary>Reads the baselines of every release as today's. They have today's tables, but name no release.</summary>
 internal static class BaselineMigration
 {
-    /// <summary>The first format. Its digests also covered no-op messages, so they cannot be compared with current ones.</summary>
+    /// <summary>The first format. Its digests also covered no-op messages, so they cannot be compared with current
+    /// ones.</summary>
     public const string First = "flowsim baseline 1";
 
     /// <summary>The format up to release 0.12.0.</summary>
@@ -28,7 +29,9 @@ internal static class BaselineMigration
         return stored with { Runs = [.. runs] };
     }
 
-    /// <summary>Whether a run halted, in a baseline from before 0.7.0, which does not say; null if unknown. A halt shows as censoring: of the counts of timeouts and restarts if finalization halted, and of the sealing downtime if a stall never ended.</summary>
+    /// <summary>Whether a run halted, in a baseline from before 0.7.0, which does not say; null if unknown. A halt
+    /// shows as censoring: of the counts of timeouts and restarts if finalization halted, and of the sealing downtime
+    /// if a stall never ended.</summary>
     public static bool? InferHalt(BaselineRun run)
     {
         string[] metrics =
@@ -37,7 +40,8 @@ internal static class BaselineMigration
         return telling is [] ? null : telling.Any(value => value.Censoring != CensoringKind.None);
     }
 
-    /// <summary>The latest release that can have written a set's runs, told by what they store. Only releases that redefined a metric are told apart.</summary>
+    /// <summary>The latest release that can have written a set's runs, told by what they store. Only releases that
+    /// redefined a metric are told apart.</summary>
     private static Version InferRelease(BaselineRun[] set, IReadOnlyList<string> known)
     {
         if (set.Any(run => run.EndsHalted is not null))

@@ -28,7 +28,8 @@ internal static class HealthMigration
         };
     }
 
-    /// <summary>The health indicators that apply to a stored run, but that <see cref="Migrate"/> cannot derive.</summary>
+    /// <summary>The health indicators that apply to a stored run, but that <see cref="Migrate"/> cannot
+    /// derive.</summary>
     public static IEnumerable<NotStored> FindGaps(Measurement run)
     {
         Health health = HealthIndicators.Compute(run);

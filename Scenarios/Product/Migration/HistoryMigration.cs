@@ -2,7 +2,8 @@ using FlowSim.Scenarios.Regression;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>Reads the regression history of every release as today's. <c>check</c> pools the past runs of a set that had the same inputs, which it tells by a hash that older entries lack.</summary>
+/// <summary>Reads the regression history of every release as today's. <c>check</c> pools the past runs of a set that
+/// had the same inputs, which it tells by a hash that older entries lack.</summary>
 internal static class HistoryMigration
 {
     /// <summary>Gives every set of a history the hashes of its inputs and expectations.</summary>
@@ -15,7 +16,8 @@ internal static class HistoryMigration
         return [.. stored.Select(check => check with { Stored = WithRunInputs(check.Stored, byText) })];
     }
 
-    /// <summary>Gives a new check the text hash of an earlier one whose scenario differs only in the order of keys. Checks of release 0.3.0 have only that hash, and so stay in the pool.</summary>
+    /// <summary>Gives a new check the text hash of an earlier one whose scenario differs only in the order of keys.
+    /// Checks of release 0.3.0 have only that hash, and so stay in the pool.</summary>
     public static HistoryEntry.Checked KeepHash(
         HistoryEntry.Checked check, IEnumerable<HistoryEntry.Checked> earlier) =>
         earlier.FirstOrDefault(scenario => scenario.SortedInputs?.Equals(check.SortedInputs) is true) is { } same

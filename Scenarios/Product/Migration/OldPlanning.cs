@@ -3,7 +3,9 @@ using static FlowSim.Scenarios.StoredReading;
 namespace FlowSim.Scenarios;
 
 /// <summary>How the release whose runs are being read planned a file differently from this one.</summary>
-/// <remarks>A stored plan has the scenario file, which passes through today's planner again. So a change to what an existing file plans, such as a new default, needs an entry here. Each is true while the runs of a release with the old behaviour are read (see <see cref="StoredReading"/>), and never when runs are simulated.</remarks>
+/// <remarks>A stored plan has the scenario file, which passes through today's planner again. So a change to what an
+/// existing file plans, such as a new default, needs an entry here. Each is true while the runs of a release with the
+/// old behaviour are read (see <see cref="StoredReading"/>), and never when runs are simulated.</remarks>
 internal static class OldPlanning
 {
     /// <summary>No hash of today's inputs gives the run ids of the first two releases.</summary>
@@ -47,7 +49,8 @@ internal static class OldPlanning
     /// <summary>A study's verification nodes stopped at the height.</summary>
     public static bool StopsVerifiers => IsBefore0130;
 
-    /// <summary>The default period before and after the height in which operators restarted verification nodes; null for today's default.</summary>
+    /// <summary>The default period before and after the height in which operators restarted verification nodes; null
+    /// for today's default.</summary>
     public static SimDuration? VerifierRestarts => IsBefore0130 ? SimDuration.FromSeconds(300) : null;
 
     /// <summary>Time was not compressed if operators restarted the verification nodes.</summary>

@@ -12,7 +12,8 @@ internal static class PlanMigration
         if (format is StoredPlan.Format) return json;
         if (format is not "flowsim-plan/1") return null;
 
-        // Format 1 names no release, so assume the last one that wrote it. StoredReading recognizes the earlier ones by their build hashes.
+        // Format 1 names no release, so assume the last one that wrote it. StoredReading recognizes the earlier ones by
+        // their build hashes.
         JsonNode plan = JsonNode.Parse(json)!;
         plan["release"] = "0.12.0";
         return plan.ToJsonString();

@@ -48,7 +48,9 @@ internal static class RunsByName
             : record.HighestView == stop.View.Value && record.EndedAtNanoseconds < stop.Time.Nanoseconds;
     }
 
-    /// <summary>Whether a run's leaders are those that follow from the planned seed, nodes, weights and epochs. The first release stored their indexes instead of names, and neither stored one for a view without a proposal.</summary>
+    /// <summary>Whether a run's leaders are those that follow from the planned seed, nodes, weights and epochs. The
+    /// first release stored their indexes instead of names, and neither stored one for a view without a
+    /// proposal.</summary>
     private static bool HasLeaders(Measurement run, RunSpec spec)
     {
         // A leader rule chooses during the run, so the plan cannot predict its leaders.

@@ -26,7 +26,8 @@ internal static class ScenarioMigration
     public static YamlNode Migrate(YamlNode file) =>
         FormatOf(file) is First ? new Walk(isOld: true).Migrate(file) : file;
 
-    /// <summary>The file with today's names. In a file of today's format, an old name is an error that gives the new one.</summary>
+    /// <summary>The file with today's names. In a file of today's format, an old name is an error that gives the new
+    /// one.</summary>
     public static YamlNode MigrateOrThrow(YamlNode file) => new Walk(FormatOf(file) is First).Migrate(file);
 
     /// <summary>Format 1 accepted an expectation on a metric that the runs cannot measure. Such a file must still open,

@@ -29,7 +29,8 @@ internal static class StoredPlanText
         (@"(?<=^recovery: .*)final block", "finalized block"),
     ];
 
-    /// <summary>A current run's plan, without the line on emergency sealing if the baseline has the first format, which lacks it.</summary>
+    /// <summary>A current run's plan, without the line on emergency sealing if the baseline has the first format, which
+    /// lacks it.</summary>
     public static IReadOnlyList<string> Comparable(BaselineRun now, BaselineRun before) => !before.IsDigestOld
         ? now.Plan
         : [.. now.Plan.Where(line => !line.StartsWith("emergency sealing: ", StringComparison.Ordinal))];

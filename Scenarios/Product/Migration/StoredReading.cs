@@ -2,7 +2,8 @@ using System.Threading;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>An ambient scope in which scenario files are read to evaluate the stored runs of some release, and not to simulate. Inside it, the planner follows that release (see <see cref="OldPlanning"/>).</summary>
+/// <summary>An ambient scope in which scenario files are read to evaluate the stored runs of some release, and not to
+/// simulate. Inside it, the planner follows that release (see <see cref="OldPlanning"/>).</summary>
 internal static class StoredReading
 {
     /// <summary>The release of this build, which new plans, baselines and histories name.</summary>

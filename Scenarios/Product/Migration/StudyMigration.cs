@@ -5,7 +5,8 @@ namespace FlowSim.Scenarios;
 /// <summary>The values that stored studies of earlier releases imposed on their profile.</summary>
 internal static class StudyMigration
 {
-    /// <summary>The <c>pipeline</c> sections that such a study merged below the scenario's own, the lowest first: a fixed load and ledger, and then a user's profile. Null for a study of this release.</summary>
+    /// <summary>The <c>pipeline</c> sections that such a study merged below the scenario's own, the lowest first: a
+    /// fixed load and ledger, and then a user's profile. Null for a study of this release.</summary>
     /// <param name="ofOwnProfile">The <c>pipeline</c> of a user's profile; null for a built-in one.</param>
     public static YamlNode?[]? Pipeline(SourcePosition at, long clusters, YamlNode? ofOwnProfile)
     {

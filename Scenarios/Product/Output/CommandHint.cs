@@ -44,7 +44,8 @@ internal static class CommandHint
     public static string OnRun(string verb, RunOptions options, RunKey run) =>
         $"{Executable} {verb} {Arguments(options with { Selection = new Selection(run.Scenario, run.Set, run.Seed) })}";
 
-    /// <summary>Lines with an <c>explain</c> command for a run of each warning or, without warnings, for an example run.</summary>
+    /// <summary>Lines with an <c>explain</c> command for a run of each warning or, without warnings, for an example
+    /// run.</summary>
     public static string Stories(RunOptions options, IEnumerable<FindingGroup> warnings, RunKey? example) =>
         string.Concat(AffectedRuns.Hints(warnings, run => OnRun("explain", options, run)).Select(line => $"{line}\n")
             .DefaultIfEmpty(example is { } any ? $"Story of a run: {OnRun("explain", options, any)}\n" : ""));

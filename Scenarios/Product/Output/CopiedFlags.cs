@@ -5,7 +5,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Output;
 
-/// <summary>The text of the report's "Copy flags" button: what a real network must change to run a parameter set.</summary>
+/// <summary>The text of the report's "Copy flags" button: what a real network must change to run a parameter
+/// set.</summary>
 /// <remarks>A value is listed if it differs from the baseline's or from flow-go's default, so the text is complete for
 /// a node that runs either. The profile's own switches, such as its ledger service, are no change.</remarks>
 internal static class CopiedFlags

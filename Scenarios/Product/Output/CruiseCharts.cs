@@ -17,7 +17,8 @@ internal sealed class CruiseCharts(ScenarioRuns on, IReadOnlyList<string> sets)
     private IEnumerable<ScenarioRuns> Conditions => on.SelectVariants(on.Scenario.Conditions).Prepend(on)
         .OrderByDescending(variant => variant.Measured.Any(run => run[Recovery.Time.Name] is not null));
 
-    /// <summary>The runs of the first condition that has a recovery; null if that is the base case, or none has one.</summary>
+    /// <summary>The runs of the first condition that has a recovery; null if that is the base case, or none has
+    /// one.</summary>
     public (Measurement Run, RunSpec? Spec)[]? Recovering
     {
         get
@@ -27,7 +28,8 @@ internal sealed class CruiseCharts(ScenarioRuns on, IReadOnlyList<string> sets)
         }
     }
 
-    /// <summary>The chart that overlays the sets' runs under each condition; null if there is nothing to draw.</summary>
+    /// <summary>The chart that overlays the sets' runs under each condition; null if there is nothing to
+    /// draw.</summary>
     public Overlay? Overlaid(string? subject)
     {
         OverlaidCondition[] conditions = [.. Conditions.Select(ChartOf).OfType<OverlaidCondition>()];
@@ -37,7 +39,8 @@ internal sealed class CruiseCharts(ScenarioRuns on, IReadOnlyList<string> sets)
             OverlaidCondition.Of(MetricFormatter.Heading(variant.Scenario.Condition), WithViews(variant));
     }
 
-    /// <summary>A variant's runs for some seeds, requested ones first. Per-view data that is not in memory is read again from the record.</summary>
+    /// <summary>A variant's runs for some seeds, requested ones first. Per-view data that is not in memory is read
+    /// again from the record.</summary>
     private (Measurement Run, RunSpec? Spec)[] WithViews(ScenarioRuns variant)
     {
         HashSet<ulong> seeds = [.. variant.Measured.OrderByDescending(run => on.Requested?.Contains(run.Key))

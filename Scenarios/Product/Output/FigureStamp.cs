@@ -7,8 +7,11 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Output;
 
-/// <summary>Ends a PNG or SVG file with a hash of its content and of all that it was drawn from, so that a current plot need not be drawn again.</summary>
-/// <remarks>The file itself has the hash, so a killed or concurrent process cannot make a stale one seem current. The hash covers the runs and the result instead of the charts' data, as selecting that would already slow a cached run.</remarks>
+/// <summary>Ends a PNG or SVG file with a hash of its content and of all that it was drawn from, so that a current plot
+/// need not be drawn again.</summary>
+/// <remarks>The file itself has the hash, so a killed or concurrent process cannot make a stale one seem current. The
+/// hash covers the runs and the result instead of the charts' data, as selecting that would already slow a cached
+/// run.</remarks>
 internal sealed class FigureStamp
 {
     /// <summary>The chunk that ends every PNG file.</summary>

@@ -18,7 +18,8 @@ internal sealed class FolderExporter(ResultsFolder folder, ScenarioFile file, Ru
     /// <summary>Whether each outcome ends with the commands that explain its runs.</summary>
     public bool PrintsExample { get; init; } = true;
 
-    /// <summary>The line that names the files of all scenarios, to print after short answers; empty with <c>--details</c>.</summary>
+    /// <summary>The line that names the files of all scenarios, to print after short answers; empty with
+    /// <c>--details</c>.</summary>
     public string Closing { get; private set; } = "";
 
     public void Export(ScenarioOutcome outcome)

@@ -21,7 +21,8 @@ internal static class OutcomeViews
             }
         }
 
-        /// <summary>The cruise-control charts; null unless the result is about the schedule, and the runs have per-view data.</summary>
+        /// <summary>The cruise-control charts; null unless the result is about the schedule, and the runs have per-view
+        /// data.</summary>
         public CruiseCharts? Cruise =>
             CruiseMetrics.ShowsSchedule(outcome.Result) && outcome.Source is { HasViews: true } runs
                 ? new CruiseCharts(runs, outcome.Result.Sets)
@@ -32,7 +33,8 @@ internal static class OutcomeViews
             ? new PlayedRuns(outcome).First?.Story
             : null;
 
-        /// <summary>The flags with which a real network runs a set; null if they are unknown, or the same in all sets.</summary>
+        /// <summary>The flags with which a real network runs a set; null if they are unknown, or the same in all
+        /// sets.</summary>
         public WinnerFlags? FindFlags(string name)
         {
             if (outcome.Source?.Scenario is not { } scenario) return null;

@@ -106,7 +106,8 @@ internal sealed class PlayedRuns
         static (string, ulong) SeedOf(PlayedRun playedRun) => (playedRun.Run.Key.Scenario, playedRun.Run.Key.Seed);
     }
 
-    /// <summary>A run for the report. Its timeline (course) is read again from the record if it is not in memory.</summary>
+    /// <summary>A run for the report. Its timeline (course) is read again from the record if it is not in
+    /// memory.</summary>
     private PlayedRun Play(RunKey key, bool hasTimeline = true)
     {
         (ScenarioRuns scenarioRuns, PlannedRun plan, Measurement run) = runsByKey[key];

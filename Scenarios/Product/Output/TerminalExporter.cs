@@ -37,7 +37,8 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     {
         if (outcome is not { SelectedMetrics: { } isShown, Comparison: { } judged, Source: { } runs }) return;
         foreach (CostStudy cost in outcome.Costs) Show(CostTable.Build(cost, judged.Shortlist, isShort: true));
-        // A sweep that forms a curve compares the sets at each of its levels. With no such level, only the values remain.
+        // A sweep that forms a curve compares the sets at each of its levels. With no such level, only the values
+        // remain.
         if (outcome.Result.Curve is { Levels: [] })
         {
             var selected = judged.Study with { Metrics = [.. judged.Study.Metrics.Where(row => isShown(row.Metric))] };

@@ -4,7 +4,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Plans the control of a scenario with only one set: the same seeds without the mishaps (faults, bugs and operators' mistakes), to show what those changed.</summary>
+/// <summary>Plans the control of a scenario with only one set: the same seeds without the mishaps (faults, bugs and
+/// operators' mistakes), to show what those changed.</summary>
 /// <remarks>A control is derived from the planned run, and not from the file. So it keeps the run's schedule, length
 /// and compression, and a study has the same control as its expansion.</remarks>
 internal static class Controls
@@ -44,7 +45,8 @@ internal static class Controls
         Map: null, Tune: null, Strata: null, OrderingArms: [],
     };
 
-    /// <summary>A run without twins, the second processes of Byzantine nodes. Selectors may have drawn them, so the run is resolved again.</summary>
+    /// <summary>A run without twins, the second processes of Byzantine nodes. Selectors may have drawn them, so the run
+    /// is resolved again.</summary>
     private static RunSpec WithoutTwins(PlannedRun run)
     {
         if (run.Spec.Nodes.All(node => node.TwinOf is null)) return run.Spec;

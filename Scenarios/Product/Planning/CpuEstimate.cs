@@ -33,7 +33,8 @@ internal static class CpuEstimate
         return isRepeated ? 2 * once : once;
     }
 
-    /// <summary>The time for a healthy view. Each execution node sends a block's receipt to all consensus nodes, and to the verification and access nodes, for which the simulator can skip the delivery.</summary>
+    /// <summary>The time for a healthy view. Each execution node sends a block's receipt to all consensus nodes, and to
+    /// the verification and access nodes, for which the simulator can skip the delivery.</summary>
     private static double OfView(RunSpec spec)
     {
         if (spec.Pipeline is null) return spec.Nodes.Count * OfNode;
@@ -45,7 +46,8 @@ internal static class CpuEstimate
         int Count(Role role) => spec.Nodes.Count(node => node.Role == role);
     }
 
-    /// <summary>The mean time per view for timeouts, in which every consensus node broadcasts. Only those that offline leaders cause are foreseen.</summary>
+    /// <summary>The mean time per view for timeouts, in which every consensus node broadcasts. Only those that offline
+    /// leaders cause are foreseen.</summary>
     private static double OfTimeoutsInView(PlannedRun run)
     {
         int[] voters = [.. run.Spec.Nodes.Index()
@@ -66,7 +68,8 @@ internal static class CpuEstimate
         return requests / 1000 * run.Spec.Nodes.Count * OfRequestPerNode;
     }
 
-    /// <summary>The time for a rollout's restarts: each node catches up, and every publisher renews its gossip routes.</summary>
+    /// <summary>The time for a rollout's restarts: each node catches up, and every publisher renews its gossip
+    /// routes.</summary>
     private static double OfRestarts(RunSpec spec)
     {
         if (spec is not { Pipeline: not null, Network.Gossip: not null, Upgrade: { } upgrade }) return 0;

@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A scenario with its invalid parts removed, so that the rest can be validated and further errors found. It is never simulated. Validation rules are named as in <c>Planning/Rules</c>, by class and method.</summary>
+/// <summary>A scenario with its invalid parts removed, so that the rest can be validated and further errors found. It
+/// is never simulated. Validation rules are named as in <c>Planning/Rules</c>, by class and method.</summary>
 /// <param name="Scenario">The remaining YAML.</param>
 /// <param name="Unchecked">The plan rules to skip, because they would report the removed parts as missing.</param>
 internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Unchecked)

@@ -41,7 +41,8 @@ internal sealed class ErrorCollector(SourceFiles files)
             found.Add(first);
         }
 
-        // The scenario file's errors come first, and then those of included files, each in the order of their positions.
+        // The scenario file's errors come first, and then those of included files, each in the order of their
+        // positions.
         string[] lines =
         [
             .. found.OrderBy(error => error.At?.File != files.Root.Name)

@@ -7,7 +7,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Estimates by how much faults delay the heights that the steps of a scripted upgrade wait for.</summary>
 internal static class HeightDelay
 {
-    /// <summary>The delay, if the chain stalls throughout each fault of consensus nodes that begins before the last such height.</summary>
+    /// <summary>The delay, if the chain stalls throughout each fault of consensus nodes that begins before the last
+    /// such height.</summary>
     /// <exception cref="ScenarioException">Such a fault never ends, so only a run can tell.</exception>
     public static SimDuration Estimate(PlannedRun run, SourcePosition scenario)
     {

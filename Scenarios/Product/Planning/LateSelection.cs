@@ -91,7 +91,8 @@ internal static class LateSelection
             .Aggregate(1.0, (none, i) => none * Math.Max(0, all - drawn - i) / (all - i));
     }
 
-    /// <summary>The pools from which the share is drawn: one with all operators, or without operators, one per role. Each operator comes with its nodes' indexes.</summary>
+    /// <summary>The pools from which the share is drawn: one with all operators, or without operators, one per role.
+    /// Each operator comes with its nodes' indexes.</summary>
     private static IEnumerable<IGrouping<string, int>[]> Pools(WrittenLate late, IReadOnlyList<NodeSpec> nodes)
     {
         bool hasOperators = HasOperators(nodes);

@@ -8,11 +8,13 @@ namespace FlowSim.Scenarios.Planning;
 /// </summary>
 internal static class LoneVariant
 {
-    /// <summary>The most letters that a generated name keeps. That leaves room to append a number within the limits on names.</summary>
+    /// <summary>The most letters that a generated name keeps. That leaves room to append a number within the limits on
+    /// names.</summary>
     private const int LongestName = 60;
 
     /// <summary>The scenario's keys with its variant's overrides, and without other conditions.</summary>
-    /// <remarks>A variant with <c>overrides-sets</c> is written into the sets only for an upgrade study, as other sets may come from a sweep.</remarks>
+    /// <remarks>A variant with <c>overrides-sets</c> is written into the sets only for an upgrade study, as other sets
+    /// may come from a sweep.</remarks>
     /// <param name="keepsExpectations">Whether it gets the expectations that apply under its condition.</param>
     public static YamlMapping Build(InputFile file, Scenario scenario, bool keepsExpectations = true)
     {

@@ -12,7 +12,8 @@ internal sealed record NodeGroup(string Name, Pick Pick, bool IsRandom)
     public IEnumerable<int> Members => Pick.Ranked.Take(Pick.Count);
 }
 
-/// <summary>Draws the groups of a run, before any other selector. A group is a named node selector: one use defines its nodes, and the others refer to it by name.</summary>
+/// <summary>Draws the groups of a run, before any other selector. A group is a named node selector: one use defines its
+/// nodes, and the others refer to it by name.</summary>
 /// <remarks>A group's random stream has its name, so all sets of a seed share it, and a larger group includes a smaller
 /// one.</remarks>
 internal sealed class NodeGroups

@@ -5,7 +5,9 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Turns the flow-go flags that a user pasted from a real node (<see cref="RoleFlag"/>) into scenario keys.
 /// Each key is written into the profile, scenario or set that has the flag.</summary>
-/// <remarks>A real node's flags need not fit a scaled-down network. So the scenario is first resolved with all flags, and if that fails, they are added one by one. A flag whose key is refused is left out, and the error becomes a warning. A key that the user wrote takes precedence over its flag.</remarks>
+/// <remarks>A real node's flags need not fit a scaled-down network. So the scenario is first resolved with all flags,
+/// and if that fails, they are added one by one. A flag whose key is refused is left out, and the error becomes a
+/// warning. A key that the user wrote takes precedence over its flag.</remarks>
 internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<WrittenScenario, Scenario> resolve)
 {
     /// <summary>Indexes into <see cref="layers"/>. The sets begin at the third.</summary>
@@ -188,7 +190,8 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         /// <summary>The sets that it does not fit.</summary>
         public string[] Except { get; init; } = [];
 
-        /// <summary>The path of the flag's key in its layer. Only a set has <c>sync</c> outside <c>parameters</c>.</summary>
+        /// <summary>The path of the flag's key in its layer. Only a set has <c>sync</c> outside
+        /// <c>parameters</c>.</summary>
         public string[] Path => Layer < FirstSetLayer && Flag.Section is ["sync"]
             ? [ModelFormat.Parameters.Key, .. Flag.Section, Flag.Field.Key]
             : [.. Flag.Section, Flag.Field.Key];

@@ -44,7 +44,8 @@ public sealed record PlannedRun
     /// <summary>The run's cache key. Planned runs with the same id are simulated once.</summary>
     internal string Id => hashes.Value.Id;
 
-    /// <summary>The hash of the run's inputs, and then that hash as older releases computed it, to find their stored runs.</summary>
+    /// <summary>The hash of the run's inputs, and then that hash as older releases computed it, to find their stored
+    /// runs.</summary>
     internal IEnumerable<string> InputHashesOfAllReleases
     {
         get
@@ -222,7 +223,8 @@ public static class Plan
             LiveChanges = resolved.LiveChanges,
         });
 
-    /// <summary>A set's stop condition. With a last height in the divergence window, the run also awaits that block.</summary>
+    /// <summary>A set's stop condition. With a last height in the divergence window, the run also awaits that
+    /// block.</summary>
     private static StopCondition StopOf(Scenario scenario, ParameterSet set)
     {
         DivergenceWindow? window = scenario.DivergenceWindow?.Overtime ?? scenario.DivergenceWindow;
@@ -280,7 +282,8 @@ internal sealed record Selection(string? Scenario, string? Set, ulong? Seed)
         return Keep(matching, "--seed", seed, run => run.Spec.Seed.ToString(CultureInfo.InvariantCulture));
     }
 
-    /// <summary>The name that <c>--set</c> is compared with. A study's arm matches by its set's name or by its label.</summary>
+    /// <summary>The name that <c>--set</c> is compared with. A study's arm matches by its set's name or by its
+    /// label.</summary>
     private string NameOfSet(PlannedRun run) => run.Set.Name == Set ? Set
         : run.Scenario.Arms.FirstOrDefault(arm => arm.Set == run.Set.Name)?.Label ?? run.Set.Name;
 

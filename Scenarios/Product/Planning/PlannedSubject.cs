@@ -33,7 +33,8 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
         return named.Any(metric => metric.IsWindowMetric) ? DecideForWindowMetrics() : AnswerSubject.Metrics;
     }
 
-    /// <summary>The subject if metrics of the divergence window decide. The default sets of metrics tell which kind of study it is.</summary>
+    /// <summary>The subject if metrics of the divergence window decide. The default sets of metrics tell which kind of
+    /// study it is.</summary>
     private AnswerSubject DecideForWindowMetrics()
     {
         HashSet<string> primary = new(scenario.Criteria.Decides);

@@ -7,7 +7,9 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A scenario's observation window for divergence: explicit in the file, or derived from the planned upgrade steps. Each step, such as a rollout, an operator action or an activation, gets a pessimistic period, with 99th percentiles for all random delays. The window spans them all.</summary>
+/// <summary>A scenario's observation window for divergence: explicit in the file, or derived from the planned upgrade
+/// steps. Each step, such as a rollout, an operator action or an activation, gets a pessimistic period, with 99th
+/// percentiles for all random delays. The window spans them all.</summary>
 /// <remarks>The window is the same for all sets, and independent of run duration and outcomes.</remarks>
 internal static class PlannedWindow
 {
@@ -244,7 +246,8 @@ internal static class PlannedWindow
             ignoresFirstLength ? number * run.Set.Epoch.Views : run.Set.Epoch.FirstViewOf(number);
     }
 
-    /// <summary>The time allowed for a user's procedure, or else the waves' longest length over the reference seeds.</summary>
+    /// <summary>The time allowed for a user's procedure, or else the waves' longest length over the reference
+    /// seeds.</summary>
     private static SimDuration LengthOf(Rollout rollout, RunSpec spec)
     {
         if (rollout.Procedure is not null) return rollout.Pace.Everybody!.Value;

@@ -5,7 +5,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Merges a profile with a scenario's overrides. Each is a layer, a YAML mapping whose keys override those of the layers below. Callers may add higher layers, such as a set's.</summary>
+/// <summary>Merges a profile with a scenario's overrides. Each is a layer, a YAML mapping whose keys override those of
+/// the layers below. Callers may add higher layers, such as a set's.</summary>
 /// <param name="overrides">In ascending precedence: the scenario's keys and its variant's changes.</param>
 internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, IReadOnlyList<YamlMapping> overrides)
 {

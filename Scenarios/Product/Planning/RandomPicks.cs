@@ -15,7 +15,8 @@ internal sealed record Pick(IReadOnlyList<int> Ranked, int Count)
 /// Among mutually exclusive entries this is bipartite matching by augmenting paths, so success does not depend on the
 /// draws.
 /// </remarks>
-/// <param name="picks">The candidates of each plan entry, such as a crash or a rollout. Entries are known by their index.</param>
+/// <param name="picks">The candidates of each plan entry, such as a crash or a rollout. Entries are known by their
+/// index.</param>
 /// <param name="excludes">Whether two entries must not share a node.</param>
 internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool> excludes)
 {
@@ -51,7 +52,8 @@ internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool
         return taken;
     }
 
-    /// <summary>Gives an entry one more node: a free one, or else one of another entry that can get a replacement.</summary>
+    /// <summary>Gives an entry one more node: a free one, or else one of another entry that can get a
+    /// replacement.</summary>
     private bool TryAdd(int entry, HashSet<int> visited)
     {
         foreach (int node in order[entry])

@@ -13,7 +13,8 @@ internal sealed class ResolvedSwitches(
     PipelineSpec shared, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<(NodeSet Nodes, YamlMapping Switches)> entries)
 {
     /// <summary>The nodes whose pipeline settings differ from the run's, under each image.</summary>
-    /// <param name="isOfOneSeed">False without a seed. A random entry then covers all its candidates, and would hide the earlier entries. So the settings under each shorter list of entries follow too.</param>
+    /// <param name="isOfOneSeed">False without a seed. A random entry then covers all its candidates, and would hide
+    /// the earlier entries. So the settings under each shorter list of entries follow too.</param>
     /// <exception cref="ScenarioException">A node's switches contradict each other.</exception>
     public NodeSwitches[] Under(IReadOnlyList<WrittenImage> images, bool isOfOneSeed)
     {

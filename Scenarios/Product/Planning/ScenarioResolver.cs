@@ -5,7 +5,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Turns a scenario as written into a validated one. It derives a default length, applies pasted flags, expands an upgrade study, merges the profile, variants and sets, and then runs the validation rules.</summary>
+/// <summary>Turns a scenario as written into a validated one. It derives a default length, applies pasted flags,
+/// expands an upgrade study, merges the profile, variants and sets, and then runs the validation rules.</summary>
 internal sealed class ScenarioResolver(SourceFiles files, int format)
 {
     /// <param name="variantName">The condition or model variant; null for the base case.</param>

@@ -6,7 +6,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The model variants of a scenario: its conditions and the alternatives to its assumptions.</summary>
-/// <remarks>A variant is named after what it changes: a condition (<c>tenth-away</c>), an assumption (<c>placement=north-america</c>), or a comma-separated list of these. A scenario in a variant is an ordinary scenario named <c>SCENARIO@VARIANT</c>, which <c>--scenario</c> accepts.</remarks>
+/// <remarks>A variant is named after what it changes: a condition (<c>tenth-away</c>), an assumption
+/// (<c>placement=north-america</c>), or a comma-separated list of these. A scenario in a variant is an ordinary
+/// scenario named <c>SCENARIO@VARIANT</c>, which <c>--scenario</c> accepts.</remarks>
 internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile)
 {
     private const string NotAssumed = "there is no assumption or alternative";
@@ -97,7 +99,8 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     private bool IsBelow(ModelVariant variant) =>
         !variant.OverridesSets && profile.Assumed.Any(assumption => assumption.Instead.Contains(variant));
 
-    /// <summary>The variant that one part of a name means: a condition, or for <c>NAME=VALUE</c>, an assumption's alternative, a level of a study's input, or any input with that value.</summary>
+    /// <summary>The variant that one part of a name means: a condition, or for <c>NAME=VALUE</c>, an assumption's
+    /// alternative, a level of a study's input, or any input with that value.</summary>
     private ModelVariant Variant(VariantPart part, string? variantName)
     {
         SourcePosition? at = scenario.Challenge.FirstOrDefault(challenge => HasName(challenge, variantName))?.At;

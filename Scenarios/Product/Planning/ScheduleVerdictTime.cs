@@ -50,7 +50,8 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
         && run.Scenario.BoundedMetrics.Any(metric => metric == HealthObserver.Symptoms
             || ScheduleDrift.Has(metric.Name));
 
-    /// <summary>The time at which the drift can be judged: after the last change and the catching up, and then a quiet period.</summary>
+    /// <summary>The time at which the drift can be judged: after the last change and the catching up, and then a quiet
+    /// period.</summary>
     /// <param name="stepsEnd">When the script's last step is over.</param>
     public SimTime Estimate(SimTime stepsEnd)
     {

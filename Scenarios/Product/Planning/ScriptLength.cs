@@ -8,7 +8,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Derives the default <c>duration</c> of a script, a scenario with an <c>upgrade</c> and no study, from its planned steps. All sets, conditions and seeds get the same length.</summary>
+/// <summary>Derives the default <c>duration</c> of a script, a scenario with an <c>upgrade</c> and no study, from its
+/// planned steps. All sets, conditions and seeds get the same length.</summary>
 internal static class ScriptLength
 {
     /// <summary>Draws the nodes for planning, so that the scenario's seeds cannot change a run's length.</summary>

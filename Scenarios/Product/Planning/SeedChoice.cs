@@ -19,7 +19,8 @@ internal sealed record SeedChoice(int Min, IReadOnlyList<ulong> More, int? Count
             : [.. listed, .. Enumerable.Range(0, count - listed.Count).Select(Following(listed))];
     }
 
-    /// <summary>A function from 0, 1, … to the seeds after the largest listed one. If those run out at 2^64, they continue after the largest listed seed below 2^63.</summary>
+    /// <summary>A function from 0, 1, … to the seeds after the largest listed one. If those run out at 2^64, they
+    /// continue after the largest listed seed below 2^63.</summary>
     public static Func<int, ulong> Following(IReadOnlyList<ulong> listed)
     {
         (ulong last, ulong small) = (listed.Max(), listed.Where(seed => seed <= long.MaxValue).DefaultIfEmpty().Max());

@@ -3,10 +3,12 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Finds the sets that make the same choices: they differ only in the environment or in node counts, which operators do not choose.</summary>
+/// <summary>Finds the sets that make the same choices: they differ only in the environment or in node counts, which
+/// operators do not choose.</summary>
 internal static class SetChoices
 {
-    /// <summary>Each set's choices as a text, which is equal for such sets; null if no set writes the environment or a node count.</summary>
+    /// <summary>Each set's choices as a text, which is equal for such sets; null if no set writes the environment or a
+    /// node count.</summary>
     public static Dictionary<string, string>? Describe(IEnumerable<ParameterSet> all)
     {
         ParameterSet[] sets = [.. all.Where(set => set.Written is not null).DistinctBy(set => set.Name)];

@@ -2,11 +2,14 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Describes the inputs of a set's runs for all seeds at once, whatever their spelling and names, so that an edit of the scenario can be detected.</summary>
-/// <remarks>A run's ID covers only the nodes that its seed drew, so an edit of a small chance may change no ID at all. The description therefore also has the run with all candidates, and the size and candidates of each draw.</remarks>
+/// <summary>Describes the inputs of a set's runs for all seeds at once, whatever their spelling and names, so that an
+/// edit of the scenario can be detected.</summary>
+/// <remarks>A run's ID covers only the nodes that its seed drew, so an edit of a small chance may change no ID at all.
+/// The description therefore also has the run with all candidates, and the size and candidates of each draw.</remarks>
 internal static class SetInputs
 {
-    /// <summary>Without a seed, a random selector covers all its candidates, and so hides the entries that it may override. The runs of this many seeds show those.</summary>
+    /// <summary>Without a seed, a random selector covers all its candidates, and so hides the entries that it may
+    /// override. The runs of this many seeds show those.</summary>
     private const ulong ReferenceSeeds = 20;
 
     /// <summary>Lines that are equal for two sets if every seed gives them the same run.</summary>

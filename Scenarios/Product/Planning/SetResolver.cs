@@ -12,7 +12,8 @@ internal sealed class SetResolver
     private readonly ProfileLayers layers;
     private readonly SourceFiles files;
 
-    /// <summary>By how much a runbook or a user's procedure may lengthen a run, for which it needs spare epochs.</summary>
+    /// <summary>By how much a runbook or a user's procedure may lengthen a run, for which it needs spare
+    /// epochs.</summary>
     private readonly SimDuration extension;
 
     private readonly Dictionary<string, SetPopulation> populations = [];

@@ -195,7 +195,8 @@ internal sealed class SnapshotLayer
     private static string ByRole(WrittenNodes nodes) =>
         ByRole(role => nodes.Counts.Where(count => count.Role == role).Sum(entry => entry.Count));
 
-    /// <summary>The six lengths that some layers give, in the order in which <see cref="ApplyLengths"/> lists them.</summary>
+    /// <summary>The six lengths that some layers give, in the order in which <see cref="ApplyLengths"/> lists
+    /// them.</summary>
     private ulong?[] LengthsOf(params YamlMapping[] layers)
     {
         EpochPlan? epoch = ReadSection(EpochFormat.Section, ModelFormat.Epoch, layers);

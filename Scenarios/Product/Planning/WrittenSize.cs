@@ -41,7 +41,8 @@ internal static class WrittenSize
         if (reported is not null) RunLimits.ValidateWhole(file.At.File, (long)runs, reported, memory);
     }
 
-    /// <summary>Counts the base case, the conditions and the variants. A variant of an assumption (NAME=VALUE) also runs combined with each condition that has a chance.</summary>
+    /// <summary>Counts the base case, the conditions and the variants. A variant of an assumption (NAME=VALUE) also
+    /// runs combined with each condition that has a chance.</summary>
     private static long CountVariants(YamlMapping scenario, IEnumerable<string?> requested)
     {
         IReadOnlyList<YamlNode> conditions = ItemsOf(scenario, "conditions");

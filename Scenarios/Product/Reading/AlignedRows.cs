@@ -25,7 +25,8 @@ internal sealed record AlignedRows(Line[] Rows, IReadOnlyList<string> Notes)
     /// <summary>Whether a row has only a name or a title, which may have any length.</summary>
     private static bool IsLabel(Line header, Line row) => row is [var only] && only.At.Column <= header[0].At.Column;
 
-    /// <summary>The row with an empty cell inserted for each heading that it skips; null unless each cell is below exactly one heading of its own.</summary>
+    /// <summary>The row with an empty cell inserted for each heading that it skips; null unless each cell is below
+    /// exactly one heading of its own.</summary>
     private static List<YamlScalar>? Placed(Line header, Line row)
     {
         List<YamlScalar> cells = [];

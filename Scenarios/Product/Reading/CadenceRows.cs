@@ -7,7 +7,8 @@ namespace FlowSim.Scenarios.Reading;
 /// </summary>
 internal static class CadenceRows
 {
-    /// <summary>Matches <c>name: value</c>. Group 1 is the name, group 2 a quoted value, and group 3 an array or a bare value.</summary>
+    /// <summary>Matches <c>name: value</c>. Group 1 is the name, group 2 a quoted value, and group 3 an array or a bare
+    /// value.</summary>
     private const string Any = """(\w+): *(?:"((?:[^"\\]|\\.)*)"|(\[[^\]]*\]|[^,()"\[]+))""";
 
     private static readonly Regex Field = new(Any);

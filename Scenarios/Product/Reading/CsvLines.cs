@@ -4,14 +4,16 @@ using CsvHelper.Configuration;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>Splits CSV text into rows of cells with their source positions, and drops trailing <c> # comments</c>. CsvHelper parses the values but reports no positions, so this class follows it through the raw text.</summary>
+/// <summary>Splits CSV text into rows of cells with their source positions, and drops trailing <c> # comments</c>.
+/// CsvHelper parses the values but reports no positions, so this class follows it through the raw text.</summary>
 /// <param name="file">The text, whose lines end in line feeds.</param>
 /// <param name="separator">The cell separator.</param>
 /// <param name="commented">Receives the unquoted cells that end in a comment; null keeps such cells whole.</param>
 internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>? commented)
 {
     private static readonly char[] Padding = [' ', '\u00A0'];
-    /// <summary>Matches a quoted cell that a comment follows, as in <c>"a, b" # note</c>. Group 1 is its content.</summary>
+    /// <summary>Matches a quoted cell that a comment follows, as in <c>"a, b" # note</c>. Group 1 is its
+    /// content.</summary>
     private static readonly Regex QuotedBeforeComment = new("""^"((?>[^"]|"")*)" +# """);
 
     private readonly string text = file.Text;

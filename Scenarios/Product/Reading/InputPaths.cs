@@ -11,7 +11,8 @@ internal static class InputPaths
     /// <summary>Ends a cycle of symbolic links, as Linux does.</summary>
     private const int MaxLinks = 40;
 
-    /// <summary>The files that the command has used, by real path: true for inputs and false for outputs. Null outside a command.</summary>
+    /// <summary>The files that the command has used, by real path: true for inputs and false for outputs. Null outside
+    /// a command.</summary>
     private static readonly AsyncLocal<ConcurrentDictionary<string, bool>?> IsInput = new();
 
     /// <summary>Runs a command with an empty record of files, and returns its exit code.</summary>

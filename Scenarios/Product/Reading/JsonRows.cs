@@ -72,7 +72,8 @@ internal sealed class JsonRows(TableRows rows)
         }
     }
 
-    /// <summary>Converts a JSON-Cadence struct, <c>{ value: { fields: [ { name, value: { value } } ] } }</c>, to a plain object of its fields. Other objects are unchanged.</summary>
+    /// <summary>Converts a JSON-Cadence struct, <c>{ value: { fields: [ { name, value: { value } } ] } }</c>, to a
+    /// plain object of its fields. Other objects are unchanged.</summary>
     private static YamlMapping UnwrapCadence(YamlMapping record)
     {
         if ((record.Find("value") as YamlMapping)?.Find("fields") is not YamlList fields) return record;

@@ -2,13 +2,15 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>Rewrites a .NET regular expression for the JSON Schema. Python's validators know no Unicode categories such as <c>\p{L}</c>, so each character class with one becomes a list of ranges.</summary>
+/// <summary>Rewrites a .NET regular expression for the JSON Schema. Python's validators know no Unicode categories such
+/// as <c>\p{L}</c>, so each character class with one becomes a list of ranges.</summary>
 /// <remarks>A category or <c>\w</c> must be inside a character class.</remarks>
 internal static class PortablePattern
 {
     private const int AsciiEnd = 0x80;
 
-    /// <summary>Beyond Latin-1, a range also covers gaps of up to this many characters, which the schema then accepts and only FlowSim's parser rejects. Exact ranges would make the schema 50 % larger.</summary>
+    /// <summary>Beyond Latin-1, a range also covers gaps of up to this many characters, which the schema then accepts
+    /// and only FlowSim's parser rejects. Exact ranges would make the schema 50 % larger.</summary>
     private const int MaxGap = 48;
 
     private static readonly string Characters =
@@ -36,7 +38,8 @@ internal static class PortablePattern
         return $"[{string.Concat(ranges)}]";
     }
 
-    /// <summary>Writes non-ASCII and special characters as <c>\uXXXX</c>. A backslash would not do, as <c>\-</c> cannot start a range in .NET.</summary>
+    /// <summary>Writes non-ASCII and special characters as <c>\uXXXX</c>. A backslash would not do, as <c>\-</c> cannot
+    /// start a range in .NET.</summary>
     private static string Escape(char sign) => sign >= AsciiEnd || @"-[\]^".Contains(sign)
         ? FormattableString.Invariant($@"\u{(int)sign:x4}")
         : $"{sign}";

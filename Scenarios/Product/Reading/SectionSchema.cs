@@ -6,7 +6,8 @@ namespace FlowSim.Scenarios.Reading;
 internal static class SectionSchema
 {
     /// <param name="others">Further keys, which a pattern matches; null for none.</param>
-    /// <param name="isPartial">Whether required keys may be missing, as another configuration layer can supply them.</param>
+    /// <param name="isPartial">Whether required keys may be missing, as another configuration layer can supply
+    /// them.</param>
     public static JsonObject Build(IReadOnlyList<Field> fields, OtherKeys? others, bool isPartial)
     {
         JsonObject properties = [];

@@ -6,12 +6,15 @@ namespace FlowSim.Scenarios.Reading;
 /// <param name="Included">The files it references, keyed by path as written.</param>
 internal sealed record PackedFiles(string Name, byte[] Root, IReadOnlyDictionary<string, byte[]> Included);
 
-/// <summary>A scenario file and every file it references, such as node lists. They come from the disk, or from bytes that were packed for a worker process or a stored plan. Files are keyed by their path as the scenario writes it.</summary>
+/// <summary>A scenario file and every file it references, such as node lists. They come from the disk, or from bytes
+/// that were packed for a worker process or a stored plan. Files are keyed by their path as the scenario writes
+/// it.</summary>
 internal sealed class SourceFiles
 {
     private readonly Dictionary<string, byte[]> included = [];
 
-    /// <summary>The functions that cut a file down to the part that is read. A null scenario means all scenarios.</summary>
+    /// <summary>The functions that cut a file down to the part that is read. A null scenario means all
+    /// scenarios.</summary>
     private readonly Dictionary<(string Path, string? Scenario), Func<InputFile, byte[]>> excerpts = [];
 
     private readonly IReadOnlyDictionary<string, byte[]> packed = new Dictionary<string, byte[]>();
@@ -55,7 +58,8 @@ internal sealed class SourceFiles
         return file;
     }
 
-    /// <summary>Streams a referenced file that is too large to pack, and keeps only a reduced form in its place.</summary>
+    /// <summary>Streams a referenced file that is too large to pack, and keeps only a reduced form in its
+    /// place.</summary>
     /// <param name="reduce">Makes that form from the file and its name in messages.</param>
     internal byte[] Digest(YamlScalar reference, Func<Stream, string, byte[]> reduce)
     {

@@ -11,7 +11,8 @@ namespace FlowSim.Scenarios.Reading;
 /// </remarks>
 internal static class Spellings
 {
-    /// <summary>The schema keyword that lists a value's other forms. <c>flowsim schema</c> turns them into alternatives.</summary>
+    /// <summary>The schema keyword that lists a value's other forms. <c>flowsim schema</c> turns them into
+    /// alternatives.</summary>
     public const string Keyword = "x-also";
 
     public const string Number = $@"[-+]?{Numeral.Pattern}\.?(?:[eE][-+]?[0-9]+)?";
@@ -27,12 +28,14 @@ internal static class Spellings
 
     public static string Percent { get; } = $@"\+?{Numeral.Pattern} *(?:%|{AnyCase("per ?cent|pct")})";
 
-    /// <summary>Everything that <see cref="TypedDuration"/> parses: terms such as <c>1 h and 30 min</c> (but no capital M), ISO 8601 such as <c>PT2.5S</c>, or a clock time such as <c>0:01:30</c>.</summary>
+    /// <summary>Everything that <see cref="TypedDuration"/> parses: terms such as <c>1 h and 30 min</c> (but no capital
+    /// M), ISO 8601 such as <c>PT2.5S</c>, or a clock time such as <c>0:01:30</c>.</summary>
     public static string Duration { get; } =
         $@"(?:[-+]?(?:0|(?:{Numeral.Pattern}\.? *(?!M(?![A-Za-z])){Words(TypedDuration.UnitNames, separator: "")}"
         + @"(?: +and +|[, ]*))+)|PT(?:[0-9.]+[HMS])+|[0-9]+:[0-5][0-9]:[0-5][0-9](?:\.[0-9]+)?)";
 
-    /// <summary>The start of a period with its separator, as in <c>10s..</c> or <c>10 to</c>. The start may omit the unit that the end has.</summary>
+    /// <summary>The start of a period with its separator, as in <c>10s..</c> or <c>10 to</c>. The start may omit the
+    /// unit that the end has.</summary>
     public static string Since { get; } =
         $@"(?:{Duration}|{Number}) *(?:\.{{2,}}|-|{AnyCase("to|until|till")}) *";
 
@@ -65,7 +68,8 @@ internal static class Spellings
     private static string[] SplitIntoWords(string name) =>
         [.. Regex.Matches(name.ToLowerInvariant(), @"\p{L}+|[0-9]+").Select(word => word.Value)];
 
-    /// <summary>An alternation of the names, in which those that begin with the same word share it, to keep the pattern short.</summary>
+    /// <summary>An alternation of the names, in which those that begin with the same word share it, to keep the pattern
+    /// short.</summary>
     private static string Tree(IEnumerable<string[]> names, string separator)
     {
         string[] branches = [.. names.GroupBy(words => words.FirstOrDefault(), words => words.Skip(1).ToArray())

@@ -82,14 +82,16 @@ internal static class Suggestions
 
     private static int MaxTypos(int letters) => Math.Clamp((letters + 1) / 3, 1, 3);
 
-    /// <summary>The total length of a name's words that another name lacks, as only those can be misspelt; its whole length if there are none.</summary>
+    /// <summary>The total length of a name's words that another name lacks, as only those can be misspelt; its whole
+    /// length if there are none.</summary>
     private static int UnsharedLength(string written, string other)
     {
         int length = written.Split('-').Except(other.Split('-')).Sum(word => word.Length);
         return length > 0 ? length : written.Length;
     }
 
-    /// <summary>Whether a word's letters and digits, in lower case, are exactly these. It does not allocate, as each cell of a table may be looked up among all inputs.</summary>
+    /// <summary>Whether a word's letters and digits, in lower case, are exactly these. It does not allocate, as each
+    /// cell of a table may be looked up among all inputs.</summary>
     private static bool HasLetters(string word, string letters)
     {
         int found = 0;

@@ -4,7 +4,10 @@ using System.Text.RegularExpressions;
 namespace FlowSim.Scenarios.Reading;
 
 /// <summary>The schema of a YAML node: one declaration for both the parser and the JSON Schema.</summary>
-/// <remarks>A shape is a scalar, a list, a section (a mapping with fixed keys), a table (a mapping with the user's keys), or a wrapper or union of other shapes. The first members describe it for documentation and tools, and the rest validate nodes. A node may be only one of several configuration layers, such as a profile and a scenario, which are merged before reading; it is complete if no other layer adds to it.</remarks>
+/// <remarks>A shape is a scalar, a list, a section (a mapping with fixed keys), a table (a mapping with the user's
+/// keys), or a wrapper or union of other shapes. The first members describe it for documentation and tools, and the
+/// rest validate nodes. A node may be only one of several configuration layers, such as a profile and a scenario, which
+/// are merged before reading; it is complete if no other layer adds to it.</remarks>
 internal abstract class YamlShape
 {
     /// <summary>The expected value as messages name it, with an article.</summary>
@@ -19,7 +22,8 @@ internal abstract class YamlShape
     /// <summary>The nested shapes, for traversing the whole format.</summary>
     public virtual IReadOnlyList<YamlShape> Inner => [];
 
-    /// <summary>The scalar and section shapes that a node may have, looking through wrappers and unions. Lists and tables are left out.</summary>
+    /// <summary>The scalar and section shapes that a node may have, looking through wrappers and unions. Lists and
+    /// tables are left out.</summary>
     internal virtual IEnumerable<YamlShape> Forms =>
         Fields.Count > 0 || Inner.Count == 0 ? [this] : Inner.SelectMany(shape => shape.Forms);
 
@@ -118,7 +122,8 @@ internal abstract class YamlShape
         return Takes(corrected) ? corrected : guess;
     }
 
-    /// <summary>Possible corrections of a node of the wrong kind; the caller drops invalid ones. By default: a list's first items, or <c>a=b</c> for <c>{ a: b }</c>.</summary>
+    /// <summary>Possible corrections of a node of the wrong kind; the caller drops invalid ones. By default: a list's
+    /// first items, or <c>a=b</c> for <c>{ a: b }</c>.</summary>
     protected virtual IEnumerable<YamlNode> Guesses(YamlNode node) => node switch
     {
         YamlList list => list.Items.Take(2),

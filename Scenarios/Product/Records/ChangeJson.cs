@@ -4,7 +4,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Stores how a run's latency behaved before, during and after a change, such as an upgrade, in its record. To keep records small, each object is a JSON array of its fields in order.</summary>
+/// <summary>Stores how a run's latency behaved before, during and after a change, such as an upgrade, in its record. To
+/// keep records small, each object is a JSON array of its fields in order.</summary>
 internal static class ChangeJson
 {
     public static JsonArray? ToJson(LatencyAroundChange? latency) => latency is null ? null : new(

@@ -3,7 +3,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Stores a run's disruptions, which are its stalls with what blocked progress, in its record. To keep records small, each is a JSON array of its fields.</summary>
+/// <summary>Stores a run's disruptions, which are its stalls with what blocked progress, in its record. To keep records
+/// small, each is a JSON array of its fields.</summary>
 internal static class DisruptionJson
 {
     public static JsonArray? ToJson(IReadOnlyList<Disruption>? disruptions) =>

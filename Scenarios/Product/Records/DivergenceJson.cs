@@ -5,7 +5,9 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Stores a <see cref="DivergenceLog"/> in a run record. The log has one case for each process start, or activation, after which a node could diverge. Each row is an array whose positions are part of the record format, and whose optional fields at the end may be left out.</summary>
+/// <summary>Stores a <see cref="DivergenceLog"/> in a run record. The log has one case for each process start, or
+/// activation, after which a node could diverge. Each row is an array whose positions are part of the record format,
+/// and whose optional fields at the end may be left out.</summary>
 internal static class DivergenceJson
 {
     private const string Cases = "cases";
@@ -20,7 +22,8 @@ internal static class DivergenceJson
     private const string Heights = "heights";
     private const string NextStarts = "nextStarts";
 
-    /// <summary><c>performance</c> and <c>transactions</c> are flat arrays with this many numbers per time bin.</summary>
+    /// <summary><c>performance</c> and <c>transactions</c> are flat arrays with this many numbers per time
+    /// bin.</summary>
     private static int NumbersPerBin => 5;
 
     /// <summary>

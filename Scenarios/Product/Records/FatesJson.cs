@@ -4,7 +4,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Stores what became of a run's transactions in its record: how many were sealed, are under way or were lost, and how many latencies never ended because of a refusal or loss. To keep records small, each object is a JSON array of its fields in order.</summary>
+/// <summary>Stores what became of a run's transactions in its record: how many were sealed, are under way or were lost,
+/// and how many latencies never ended because of a refusal or loss. To keep records small, each object is a JSON array
+/// of its fields in order.</summary>
 internal static class FatesJson
 {
     public static JsonArray Write(TransactionFates fates) => new(fates.Sealed, fates.UnderWay,

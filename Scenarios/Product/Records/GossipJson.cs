@@ -4,7 +4,8 @@ using FlowSim.Network;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Stores a run's gossip failures in its record: a partitioned mesh, a message too large to publish, and relaying that exceeded a node's uplink. Each is an array that begins with its time.</summary>
+/// <summary>Stores a run's gossip failures in its record: a partitioned mesh, a message too large to publish, and
+/// relaying that exceeded a node's uplink. Each is an array that begins with its time.</summary>
 internal static class GossipJson
 {
     private const string Split = "split";

@@ -3,7 +3,9 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Stores a run's overloads, and its sealing lag over time under load steps, in its record. To keep records small, each object is a JSON array of its fields. The readers take them in the order in which the writers list them.</summary>
+/// <summary>Stores a run's overloads, and its sealing lag over time under load steps, in its record. To keep records
+/// small, each object is a JSON array of its fields. The readers take them in the order in which the writers list
+/// them.</summary>
 internal static class LoadJson
 {
     public static JsonArray ToJson(Overload overload) => new(overload.Stage.ToString(), overload.Cause.ToString(),

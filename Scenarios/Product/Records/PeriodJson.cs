@@ -5,7 +5,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Stores a run's <see cref="RunPeriods"/> in its record: its disturbances, such as faults, and its metrics before, during and after them. To keep records small, each object is a JSON array of its fields.</summary>
+/// <summary>Stores a run's <see cref="RunPeriods"/> in its record: its disturbances, such as faults, and its metrics
+/// before, during and after them. To keep records small, each object is a JSON array of its fields.</summary>
 internal static class PeriodJson
 {
     /// <param name="hasCurves">Whether to include the time series, which shard files omit.</param>
@@ -38,7 +39,8 @@ internal static class PeriodJson
     private static Disturbance DisturbanceOf(JsonElement row) => new((DisturbanceKind)row[0].GetByte(),
         new SimTime(row[1].GetInt64()), new SimTime(row[2].GetInt64()), row[3].GetBoolean());
 
-    /// <remarks>Uses the metric catalogue's copy of the name, so that thousands of runs in memory share one string.</remarks>
+    /// <remarks>Uses the metric catalogue's copy of the name, so that thousands of runs in memory share one
+    /// string.</remarks>
     private static MetricValue ValueOf(JsonElement row)
     {
         string name = row[0].GetString()!;

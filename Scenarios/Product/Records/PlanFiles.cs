@@ -1,6 +1,7 @@
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>The stored plans of one build, under <c>.plans</c> in a results folder: one file per version of a scenario. With them, a later build can evaluate this build's cached runs. Shard files contain their own plans.</summary>
+/// <summary>The stored plans of one build, under <c>.plans</c> in a results folder: one file per version of a scenario.
+/// With them, a later build can evaluate this build's cached runs. Shard files contain their own plans.</summary>
 /// <param name="results">The results folder.</param>
 /// <param name="build">The hash of the build that simulates the runs.</param>
 internal sealed class PlanFiles(string results, string build)
@@ -16,7 +17,8 @@ internal sealed class PlanFiles(string results, string build)
 
     public string PathOf(StoredPlan plan) => Path.Combine(folder, $"{Build.ShortOf(build)}-{plan.Key}.plan");
 
-    /// <summary>Stores plans. Each is merged into its existing file, which an earlier command may have written for other runs of the scenario. A file of a newer format is left alone.</summary>
+    /// <summary>Stores plans. Each is merged into its existing file, which an earlier command may have written for
+    /// other runs of the scenario. A file of a newer format is left alone.</summary>
     /// <exception cref="IOException">The disk failed or is full.</exception>
     public void Write(params IEnumerable<StoredPlan> plans)
     {

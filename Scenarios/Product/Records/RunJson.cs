@@ -5,7 +5,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>The JSON form of a <see cref="RunRecord"/> and its <see cref="Measurement"/>, whose members of the same names explain the values. Member names and order are part of the format, and a suffix such as <c>_ns</c> is the unit. Nested parts are encoded by classes such as <see cref="HealthJson"/>.</summary>
+/// <summary>The JSON form of a <see cref="RunRecord"/> and its <see cref="Measurement"/>, whose members of the same
+/// names explain the values. Member names and order are part of the format, and a suffix such as <c>_ns</c> is the
+/// unit. Nested parts are encoded by classes such as <see cref="HealthJson"/>.</summary>
 internal sealed class RunJson
 {
     public required string Format { get; init; }

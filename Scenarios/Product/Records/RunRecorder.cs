@@ -38,7 +38,8 @@ internal sealed class RunRecorder(string id, RunSpec spec, ulong warmupViews)
         }
     }
 
-    /// <summary>Whether a violation is a legitimate result and no bug in FlowSim: more nodes were faulty than the protocol tolerates, and no unrelated exception caused it.</summary>
+    /// <summary>Whether a violation is a legitimate result and no bug in FlowSim: more nodes were faulty than the
+    /// protocol tolerates, and no unrelated exception caused it.</summary>
     public static bool IsResult(InvariantViolation violation, RunObserver observer) =>
         (violation.InnerException is null or ByzantineThresholdExceededException) && !observer.ToleratesFaults;
 

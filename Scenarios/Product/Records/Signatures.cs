@@ -3,8 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Recognizes the files that any release of FlowSim wrote, by their first and last bytes, so that FlowSim overwrites or deletes no file of the user's.</summary>
-/// <remarks>It keeps no list of written files, so neither a killed nor a concurrent process can leave one unrecognized. A mere mention of FlowSim is no signature, as users cite the build in their own notes.</remarks>
+/// <summary>Recognizes the files that any release of FlowSim wrote, by their first and last bytes, so that FlowSim
+/// overwrites or deletes no file of the user's.</summary>
+/// <remarks>It keeps no list of written files, so neither a killed nor a concurrent process can leave one unrecognized.
+/// A mere mention of FlowSim is no signature, as users cite the build in their own notes.</remarks>
 internal static class Signatures
 {
     /// <summary>The bytes that are read at each end: more than the header of the widest table.</summary>
@@ -30,7 +32,8 @@ internal static class Signatures
     {
         [".csv"] =
         [
-            // Result tables have a column 'program', which may be followed only by FlowSim's own columns; a user's would come last. Up to 0.12.0, any newer column of ours could follow.
+            // Result tables have a column 'program', which may be followed only by FlowSim's own columns; a user's
+            // would come last. Up to 0.12.0, any newer column of ours could follow.
             @"\A(scenario|set),.*,file,program(,time-compression)?(,not-stored)?\n((?s:.*),flowsim |.*\z)",
             @"\A(scenario|set),.*,file,program,.*\n((?s:.*),flowsim (build |0\.([1-9]|1[0-2])\.)|\z)",
             // A copy that was cut off within its header.

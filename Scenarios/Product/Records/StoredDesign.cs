@@ -78,7 +78,8 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public Period? Overtime { get; init; }
 
-        /// <summary>The blocks that were added to the window, so that a bug is observed after the last process start.</summary>
+        /// <summary>The blocks that were added to the window, so that a bug is observed after the last process
+        /// start.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public ulong BugMemory { get; init; }
 

@@ -11,7 +11,8 @@ internal static partial class StoredFormat
 
     private const int HeadBytes = 256;
 
-    /// <summary>Whether a file's first bytes name a later version of one of the formats, such as <c>flowsim-run/6</c> for <c>flowsim-run/5</c>.</summary>
+    /// <summary>Whether a file's first bytes name a later version of one of the formats, such as <c>flowsim-run/6</c>
+    /// for <c>flowsim-run/5</c>.</summary>
     public static bool IsNewer(string path, params string[] formats)
     {
         // A pipe has length 0, and reading it would block.

@@ -9,7 +9,8 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Records;
 
 /// <summary>The plan of one version of a scenario, stored so that later builds need not derive it.</summary>
-/// <param name="Key">A hash of the scenario's inputs and the planner. Commands may store different runs under one key, which are merged.</param>
+/// <param name="Key">A hash of the scenario's inputs and the planner. Commands may store different runs under one key,
+/// which are merged.</param>
 /// <param name="Name">The scenario's name in its file.</param>
 /// <param name="Files">The scenario file, what was read of the files that it references, and its profile.</param>
 /// <param name="Designs">The planner's decisions for the base case and each variant, by name.</param>
@@ -97,7 +98,8 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         }
     }
 
-    /// <summary>Whether the scenario in a file is still the one that was planned: its text is equal, and so are the parts of referenced files that it reads.</summary>
+    /// <summary>Whether the scenario in a file is still the one that was planned: its text is equal, and so are the
+    /// parts of referenced files that it reads.</summary>
     public bool Matches(ScenarioFile file)
     {
         if (TextOf(file.Files.Root, Name) != TextOf(SourceFiles.Unpack(Files).Root, Name)) return false;

@@ -3,7 +3,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Stores a run's process starts and its upgrade timeline in its record. To keep records small, each object is a JSON array of its fields, and lists of small objects are flattened.</summary>
+/// <summary>Stores a run's process starts and its upgrade timeline in its record. To keep records small, each object is
+/// a JSON array of its fields, and lists of small objects are flattened.</summary>
 internal static class UpgradeJson
 {
     private const string Changes = "changes";

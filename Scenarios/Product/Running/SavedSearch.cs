@@ -41,7 +41,8 @@ internal sealed record SavedSearch(
 
     private static string FileOf(Scenario scenario) => $"{scenario.Name}-search.txt";
 
-    /// <summary>Checks, before searching, that FlowSim may write the search's files and the reports on its proposals.</summary>
+    /// <summary>Checks, before searching, that FlowSim may write the search's files and the reports on its
+    /// proposals.</summary>
     public static void Reserve(ResultsFolder folder, string scenarioFile, Scenario scenario)
     {
         string[] reports = [.. ResultsFolder.FilesIn([scenario], ReportFiles.NamesOf(ReportingCommands.Run))];

@@ -47,7 +47,8 @@ internal sealed class ScenarioQueue(
     /// <summary>The scenarios not yet evaluated. Read only after the workers have ended.</summary>
     public IEnumerable<Scenario> Remaining => waiting;
 
-    /// <summary>The first waiting scenario, if its runs have finished. Null once all runs have, as the rest is then left to <see cref="Remaining"/>.</summary>
+    /// <summary>The first waiting scenario, if its runs have finished. Null once all runs have, as the rest is then
+    /// left to <see cref="Remaining"/>.</summary>
     private Scenario? Take(bool isCallerServing)
     {
         lock (gate)

@@ -9,7 +9,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The run that the <c>explain</c> command describes: the one with the worst symptoms among those selected.</summary>
+/// <summary>The run that the <c>explain</c> command describes: the one with the worst symptoms among those
+/// selected.</summary>
 /// <param name="Choice">Says how it was chosen, as in " (the worst of 10 runs)". It is printed after the run's name.
 /// </param>
 internal sealed record WorstRun(PlannedRun Run, string Choice = "")

@@ -5,7 +5,9 @@ using static FlowSim.Scenarios.Format.ReplayLogReader;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Finds the blocks that a release cannot execute, in the log of a replay: flow-go's <c>util verify-execution-result</c>, which executes sealed blocks again. <see cref="ReplayLogReader"/> passes it each line.</summary>
+/// <summary>Finds the blocks that a release cannot execute, in the log of a replay: flow-go's <c>util
+/// verify-execution-result</c>, which executes sealed blocks again. <see cref="ReplayLogReader"/> passes it each
+/// line.</summary>
 /// <remarks>flow-go logs such a failure like a mismatch; only the error differs (module/chunks/chunkVerifier.go). An
 /// execution node exits on it (engine/execution/ingestion/core.go), so no share of changed chunks describes it.
 /// </remarks>

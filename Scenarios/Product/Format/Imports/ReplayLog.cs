@@ -89,7 +89,8 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
         return ReplayLogReader.Read(digest, path.Text);
     }
 
-    /// <summary>Finds each <c>replay-log</c> in a file or scenario, and writes the values that it measures beside it, so that they override and vary like typed ones.</summary>
+    /// <summary>Finds each <c>replay-log</c> in a file or scenario, and writes the values that it measures beside it,
+    /// so that they override and vary like typed ones.</summary>
     public static YamlNode Applied(YamlNode node, SourceFiles files) => Applied(node, parentKey: "", files);
 
     public string Text(string name) =>

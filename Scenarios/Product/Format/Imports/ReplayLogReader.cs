@@ -3,7 +3,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Counts the chunks whose results a release changed, in the output of flow-go's <c>util verify-execution-result</c>, which replays sealed blocks. Each block has some user chunks, and then one system chunk.</summary>
+/// <summary>Counts the chunks whose results a release changed, in the output of flow-go's <c>util
+/// verify-execution-result</c>, which replays sealed blocks. Each block has some user chunks, and then one system
+/// chunk.</summary>
 /// <remarks>The messages are in engine/verification/verifier/verifiers.go. Workers interleave their blocks, and each
 /// logs a block's chunks in order. A matching system chunk is recognized only by being the last of its block.</remarks>
 internal sealed class ReplayLogReader

@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A flow-go flag that corresponds to a scenario key other than the consensus timing parameters. For example, <c>--script-execution-mode</c> sets <c>pipeline.switches.script-execution</c>.</summary>
+/// <summary>A flow-go flag that corresponds to a scenario key other than the consensus timing parameters. For example,
+/// <c>--script-execution-mode</c> sets <c>pipeline.switches.script-execution</c>.</summary>
 /// <remarks>Sources: cmd/consensus/main.go, cmd/collection/main.go, cmd/verification_builder.go,
 /// cmd/execution_config.go, cmd/access/node_builder and cmd/scaffold.go.</remarks>
 /// <param name="Section">The path of the key's section within a set, such as <c>pipeline</c>, <c>switches</c>.</param>
@@ -85,7 +86,8 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
         _ => [Role.Consensus],
     };
 
-    /// <summary>The flag with the value that a set simulates, as in <c>--chunk-alpha=5</c>; null if that is the default.</summary>
+    /// <summary>The flag with the value that a set simulates, as in <c>--chunk-alpha=5</c>; null if that is the
+    /// default.</summary>
     public string? ChangedIn(Scenario scenario, ParameterSet set)
     {
         string? value;

@@ -3,7 +3,9 @@ using static FlowSim.Scenarios.Format.RttTable;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Recognizes a table of round-trip times with one pair of regions per row, such as <c>frankfurt,tokyo,230</c>, by its rows alone, whatever its headings. <see cref="RttPairs.ByHeadings"/> reads those whose headings say "from" and "to".</summary>
+/// <summary>Recognizes a table of round-trip times with one pair of regions per row, such as
+/// <c>frankfurt,tokyo,230</c>, by its rows alone, whatever its headings. <see cref="RttPairs.ByHeadings"/> reads those
+/// whose headings say "from" and "to".</summary>
 /// <param name="rows">The rows of a whole file.</param>
 /// <param name="first">The column of the first region's name.</param>
 /// <param name="second">The column of the second region's name.</param>
@@ -16,7 +18,8 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
         (int, int)?[] layouts = [.. rows.Where(row => row.Any(IsNumber) && !IsNumbering(row)).Select(NameColumns)];
         if (layouts.Length == 0) return null;
         IGrouping<(int, int)?, (int, int)?> common = layouts.GroupBy(layout => layout).MaxBy(alike => alike.Count())!;
-        // Most rows must have their names in the same two columns. A matrix can have a few such rows too: a title, or a row with a word on the diagonal.
+        // Most rows must have their names in the same two columns. A matrix can have a few such rows too: a title, or a
+        // row with a word on the diagonal.
         if (common.Key is not var (first, second) || 2 * common.Count() <= layouts.Length) return null;
         return new RttPairRows(rows, first, second).Table();
     }
@@ -70,7 +73,8 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
             IReadOnlyList<YamlScalar> cells = rows[row];
             followsPair |= IsPair(cells);
             if (!IsPair(rows[row + 1]) || !MayBeHeader(cells)) continue;
-            // A row such as 'lisbon,osaka,timeout' among the pairs is a mistake. Taking it for the header would hide the rows above it.
+            // A row such as 'lisbon,osaka,timeout' among the pairs is a mistake. Taking it for the header would hide
+            // the rows above it.
             if (!followsPair || !places.Contains(KeyOf(cells[first]))) return row;
         }
 

@@ -23,7 +23,8 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
     private static readonly Regex Destination =
         new($"^(to|dest|destination|dst|target|receiving|receiver|regionto){PlaceSuffix}", AnyCase);
 
-    /// <summary>Patterns for the heading of the column with the typical RTT, in order of preference: a median, a mean, any duration that is no spread or count, and last a "time", which may also be when it was measured.</summary>
+    /// <summary>Patterns for the heading of the column with the typical RTT, in order of preference: a median, a mean,
+    /// any duration that is no spread or count, and last a "time", which may also be when it was measured.</summary>
     private static readonly Regex[] Typical =
     [
         new("median|p_?50|50th", AnyCase), new("avg|average|mean", AnyCase),

@@ -8,7 +8,10 @@ namespace FlowSim.Scenarios.Format;
 /// Parses round-trip times as cloud tools, scripts and spreadsheets export them: a matrix with any corner cell, or one
 /// region pair per row.
 /// </summary>
-/// <remarks>A file may contain several matrices, or one wide matrix cut into groups of columns, with titles, notes, and differently ordered rows and columns. All forms are reduced to pairs and merged into one matrix. Pairs may be missing: planning checks those that have nodes. <see cref="RttPairs"/> and <see cref="RttPairRows"/> find the columns of a table of pairs.</remarks>
+/// <remarks>A file may contain several matrices, or one wide matrix cut into groups of columns, with titles, notes, and
+/// differently ordered rows and columns. All forms are reduced to pairs and merged into one matrix. Pairs may be
+/// missing: planning checks those that have nodes. <see cref="RttPairs"/> and <see cref="RttPairRows"/> find the
+/// columns of a table of pairs.</remarks>
 internal sealed class RttTable
 {
     private const int MaxRegions = 1_000;
@@ -68,7 +71,8 @@ internal sealed class RttTable
     private HashSet<string> Destinations =>
         field ??= [.. sheet.Rows.Where(row => !HasTimes(row)).SelectMany(row => row.Skip(1)).Select(KeyOf)];
 
-    /// <summary>Reads all tables of the file, and returns their one-way delays. A missing direction takes the time of the opposite one.</summary>
+    /// <summary>Reads all tables of the file, and returns their one-way delays. A missing direction takes the time of
+    /// the opposite one.</summary>
     public RttMatrix Matrix()
     {
         ReadTables();

@@ -6,7 +6,8 @@ namespace FlowSim.Scenarios.Format;
 /// <remarks>Every accessor throws <see cref="FormatException"/> if the value is not what it asks for.</remarks>
 internal readonly record struct SnapshotJson(JsonElement Value, string Path)
 {
-    /// <summary>A copy of the value with only the fields that have been looked up so far. Each accessor adds to it, so that a stored plan can keep just the part of a snapshot that FlowSim reads.</summary>
+    /// <summary>A copy of the value with only the fields that have been looked up so far. Each accessor adds to it, so
+    /// that a stored plan can keep just the part of a snapshot that FlowSim reads.</summary>
     public JsonNode? Excerpt { get; private init; } = Value.ValueKind switch
     {
         JsonValueKind.Object => new JsonObject(),

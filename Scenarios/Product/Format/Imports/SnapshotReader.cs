@@ -4,7 +4,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Reads protocol snapshots, which describe a real network's epoch and nodes: the JSON of flow-go's <c>inmem.EncodableSnapshot</c>. Every number is read with its valid range.</summary>
+/// <summary>Reads protocol snapshots, which describe a real network's epoch and nodes: the JSON of flow-go's
+/// <c>inmem.EncodableSnapshot</c>. Every number is read with its valid range.</summary>
 /// <remarks>
 /// Since 2024 the sealing segment has one protocol state entry for each state that its blocks commit to, and the newest
 /// block names the current one. Other copies of epoch data, such as service events and the previous epoch, are ignored.

@@ -3,8 +3,11 @@ using FlowSim.Execution;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The conditions under which the transaction pipeline's keys take effect, by which planning warns about a key that does nothing. Applies.cs has those of consensus, and the shared helpers.</summary>
-/// <remarks>Each has three clauses and a test: the requirement that the key reference prints, the reason why the key has no effect in a run that fails the test, and the remedy. The test gets a <see cref="KeyUse"/>: the written key, and one planned run that it reaches.</remarks>
+/// <summary>The conditions under which the transaction pipeline's keys take effect, by which planning warns about a key
+/// that does nothing. Applies.cs has those of consensus, and the shared helpers.</summary>
+/// <remarks>Each has three clauses and a test: the requirement that the key reference prints, the reason why the key
+/// has no effect in a run that fails the test, and the remedy. The test gets a <see cref="KeyUse"/>: the written key,
+/// and one planned run that it reaches.</remarks>
 internal static partial class Applies
 {
     private const string AddScripts = "write 'scripts: 0.5' under 'pipeline.workload'";
@@ -86,14 +89,16 @@ internal static partial class Applies
         Remedy: "write 'ledger: service' under 'pipeline.switches', or use 'load-state'",
         use => HasLedger(use.Run, LedgerPlace.Service)));
 
-    /// <summary>A condition of a key about loading the state. Such a key draws a warning even if it is written with its default value.</summary>
+    /// <summary>A condition of a key about loading the state. Such a key draws a warning even if it is written with its
+    /// default value.</summary>
     private static RunCondition WithLedger(KeyNeed need) =>
         WithExecutionRestart.And(new([need with { CoversDefault = true }]));
 
     private static bool HasLedger(PlannedFacts run, LedgerPlace place) =>
         run.AnyNode(pipeline => pipeline.Execution.Ledger == place);
 
-    /// <summary>The condition of a key that concerns one role's work in the pipeline: some node of that role gets the value.</summary>
+    /// <summary>The condition of a key that concerns one role's work in the pipeline: some node of that role gets the
+    /// value.</summary>
     public static RunCondition On(Role role) => WithPipeline.And(new($"{NodesFormat.NameOf(role)} nodes get this value",
         reason: $"no {NodesFormat.NameOf(role)} node gets this value",
         remedy: $"add {NodesFormat.NameOf(role)} nodes, or roll the image out to them", use => RunsOn(use, role)));

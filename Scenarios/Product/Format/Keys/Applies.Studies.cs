@@ -1,7 +1,10 @@
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The conditions under which an upgrade study's keys take effect, by which planning warns about a key that does nothing. Applies.cs has those of consensus, and the shared helpers.</summary>
-/// <remarks>Each has three clauses and a test: the requirement that the key reference prints, the reason why the key has no effect in a run that fails the test, and the remedy. A key that fails may still move the schedule that all sets share, which planning checks separately.</remarks>
+/// <summary>The conditions under which an upgrade study's keys take effect, by which planning warns about a key that
+/// does nothing. Applies.cs has those of consensus, and the shared helpers.</summary>
+/// <remarks>Each has three clauses and a test: the requirement that the key reference prints, the reason why the key
+/// has no effect in a run that fails the test, and the remedy. A key that fails may still move the schedule that all
+/// sets share, which planning checks separately.</remarks>
 internal static partial class Applies
 {
     private const string NoWaves = "no node is upgraded in waves";
@@ -39,7 +42,8 @@ internal static partial class Applies
     public static RunCondition WithEarlyNodes => InStudy("some node is early", "no node is early",
         "write 'execution: 1' or 'verification: 1' beside it", (study, _) => study.Procedure.Early is not null);
 
-    /// <summary>For <c>returns-with</c>. Written without <c>every</c> and <c>for</c>, it makes nodes restart at the default rate, which is an effect in itself.</summary>
+    /// <summary>For <c>returns-with</c>. Written without <c>every</c> and <c>for</c>, it makes nodes restart at the
+    /// default rate, which is an effect in itself.</summary>
     public static RunCondition WithReturningExecutors => UnderHcu.And(InStudy(
         "execution or verification nodes restart with 'for'", "no execution or verification node stays offline",
         "write 'for' under 'restarts', with such nodes in 'of'", (study, use) => study.ChoosesImage
@@ -65,7 +69,8 @@ internal static partial class Applies
         (study, use) => study.Strategies.Contains(StrategySetup.Hcu) || !study.Rollout.Roles.SparesOthersUnderHcu
             || use.AnyValue<StudyRoles>(roles => roles.Listed.Count < RolesFormat.All.Count));
 
-    /// <summary>A user's procedure that replaces the waves counts too, as it takes over their length and the nodes that miss them.</summary>
+    /// <summary>A user's procedure that replaces the waves counts too, as it takes over their length and the nodes that
+    /// miss them.</summary>
     public static RunCondition WithWaves => InStudy("some role is upgraded in waves", NoWaves, AddWaves,
         (study, _) => study.HasWaves || study.OwnWaves is not null);
 
@@ -73,7 +78,8 @@ internal static partial class Applies
         "no execution node is upgraded in waves", "add a strategy such as rolling, with execution among the 'roles'",
         (study, use) => study.GoesOneByOne || use.AnyValue<WrittenWaves>(waves => !waves.IsOneByOne)));
 
-    /// <summary>For the length of the waves. Even without waves, the study's own value sets the schedule, so only a set's value can be ineffective then.</summary>
+    /// <summary>For the length of the waves. Even without waves, the study's own value sets the schedule, so only a
+    /// set's value can be ineffective then.</summary>
     public static RunCondition WithTimedWaves => InStudy("execution nodes do not go one by one",
         "the length of 'waves: one-by-one' follows from the execution nodes, their restarts and 'soak'", "remove it",
         (study, _) => !study.GoesOneByOne)
@@ -88,7 +94,8 @@ internal static partial class Applies
         "no verification node is upgraded in waves", "add verification to 'roles'",
         (study, _) => study.HasWavesOf(Role.Verification)));
 
-    /// <summary>A condition that is tested only where the key belongs to a study. The same key may also be written in an <c>upgrade</c>, where the condition always holds.</summary>
+    /// <summary>A condition that is tested only where the key belongs to a study. The same key may also be written in
+    /// an <c>upgrade</c>, where the condition always holds.</summary>
     private static RunCondition InStudy(
         string onlyIf, string reason, string remedy, Func<WrittenStudy, KeyUse, bool> holds) =>
         new(onlyIf, reason, remedy, use => !use.BelongsToStudy || use.Run.Study is not { } study || holds(study, use));

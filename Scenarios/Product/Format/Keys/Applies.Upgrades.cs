@@ -4,8 +4,11 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The conditions under which the keys of images and operators take effect, by which planning warns about a key that does nothing. Applies.cs has those of consensus, and the shared helpers.</summary>
-/// <remarks>Each has three clauses and a test: the requirement that the key reference prints, the reason why the key has no effect in a run that fails the test, and the remedy. A run's operations <c>AreUnplanned</c> if a runbook or a user's procedure decides them, so that nothing can be ruled out.</remarks>
+/// <summary>The conditions under which the keys of images and operators take effect, by which planning warns about a
+/// key that does nothing. Applies.cs has those of consensus, and the shared helpers.</summary>
+/// <remarks>Each has three clauses and a test: the requirement that the key reference prints, the reason why the key
+/// has no effect in a run that fails the test, and the remedy. A run's operations <c>AreUnplanned</c> if a runbook or a
+/// user's procedure decides them, so that nothing can be ruled out.</remarks>
 internal static partial class Applies
 {
     public static RunCondition WithSwaps => new("operators replace the image of a node that has stopped",
@@ -64,7 +67,8 @@ internal static partial class Applies
         "no node of that role has an ordinary restart: a fault has its own length, and an outdated node its "
         + "'swap-delay'", "change one of those, or add a rollout", use => use.Run.Operations.MayTakeDowntime(role));
 
-    /// <summary>The condition of a processing time that an image overrides. If the value is a factor, there must also be a time above zero to multiply.</summary>
+    /// <summary>The condition of a processing time that an image overrides. If the value is a factor, there must also
+    /// be a time above zero to multiply.</summary>
     public static RunCondition InImage(Setting<ProcessingSpec, Quantiles> cost)
     {
         RunCondition scales = new("a factor has a time to multiply",
@@ -73,7 +77,8 @@ internal static partial class Applies
         return cost.Field.Condition is RunCondition condition ? condition.And(scales) : scales;
     }
 
-    /// <summary>Whether it may matter which version beacons a joining node learns. It may even without joiners, as the metrics of history count what a new node would be told.</summary>
+    /// <summary>Whether it may matter which version beacons a joining node learns. It may even without joiners, as the
+    /// metrics of history count what a new node would be told.</summary>
     private static bool MayLearnBeacons(KeyUse use) => use.Run.HasJoiners || use.Run.Operations.AreUnplanned
         || use.AnyValue<BeaconKnowledge>(known => known == BeaconKnowledge.ProtocolState)
         || use.Run.Governance.OfType<ContractCall.SetBoundary>().Skip(1).Any() || use.Spec.Upgrade!.Specified.Count > 0;

@@ -2,8 +2,11 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Hints for the error about an unknown key: where the key belongs, or what was probably meant. Each <c>In…</c> method serves one place in a file, and returns null if it has no hint.</summary>
-/// <remarks>An input (<see cref="InputPath"/>) is a key that sets and sweeps may vary, named by its dotted path. Its <c>Refusal</c> says why it cannot be varied by a single value. It <c>IsCopy</c> if it repeats another input inside a release or a scripted upgrade; hints prefer the original.</remarks>
+/// <summary>Hints for the error about an unknown key: where the key belongs, or what was probably meant. Each
+/// <c>In…</c> method serves one place in a file, and returns null if it has no hint.</summary>
+/// <remarks>An input (<see cref="InputPath"/>) is a key that sets and sweeps may vary, named by its dotted path. Its
+/// <c>Refusal</c> says why it cannot be varied by a single value. It <c>IsCopy</c> if it repeats another input inside a
+/// release or a scripted upgrade; hints prefer the original.</remarks>
 internal static class KeyHints
 {
     private const string CrashEvery = "crash-every";
@@ -173,7 +176,8 @@ internal static class KeyHints
         return key.Contains('.') || (isAmbiguous && key is not "chance") ? InSweep(key) : null;
     }
 
-    /// <summary>The interval that the user wrote in a misplaced entry, to repeat it in the hint; 30m if there is none.</summary>
+    /// <summary>The interval that the user wrote in a misplaced entry, to repeat it in the hint; 30m if there is
+    /// none.</summary>
     private static string IntervalOf(YamlEntry entry) =>
         ((entry.Value as YamlMapping)?.Find("every") ?? entry.Value) is YamlScalar every
             && RestoreFormat.Interval.Takes(every) ? every.Text : "30m";

@@ -24,7 +24,8 @@ internal sealed class LenientSchema
 
     private LenientSchema(JsonObject usualDefinitions) => this.usualDefinitions = usualDefinitions;
 
-    /// <summary>Returns a copy of a schema in which each subschema is an <c>anyOf</c> of its usual form and all others.</summary>
+    /// <summary>Returns a copy of a schema in which each subschema is an <c>anyOf</c> of its usual form and all
+    /// others.</summary>
     /// <param name="document">The usual forms, with repeated parts in <c>$defs</c>.</param>
     public static JsonObject Widen(JsonObject document)
     {
@@ -80,7 +81,8 @@ internal sealed class LenientSchema
             .Where(word => word?.GetValueKind() is JsonValueKind.String).Select(word => word!.ToString()),
     ];
 
-    /// <summary>The values that YAML reads as numbers or booleans, although a pattern means their text. Sample texts show which of those the pattern accepts.</summary>
+    /// <summary>The values that YAML reads as numbers or booleans, although a pattern means their text. Sample texts
+    /// show which of those the pattern accepts.</summary>
     private static IEnumerable<JsonObject> TypedForms(string pattern)
     {
         Regex text = new(pattern);
@@ -101,7 +103,8 @@ internal sealed class LenientSchema
         }
     }
 
-    /// <summary>The forms of a list: in brackets, and what <see cref="ListShape{T}"/> reads without them, which is a single entry, values separated by commas, or a mapping from names to entries.</summary>
+    /// <summary>The forms of a list: in brackets, and what <see cref="ListShape{T}"/> reads without them, which is a
+    /// single entry, values separated by commas, or a mapping from names to entries.</summary>
     private JsonObject[] ListForms(JsonObject list, JsonObject written, string key)
     {
         JsonObject item = written[Reference] is null ? written : CanonicalOf(written);

@@ -4,7 +4,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The sections of the network model. A profile defines them, and a scenario overrides some. So they are kept as YAML (<see cref="UnreadShape"/>), and parsed only once the layers are merged.</summary>
+/// <summary>The sections of the network model. A profile defines them, and a scenario overrides some. So they are kept
+/// as YAML (<see cref="UnreadShape"/>), and parsed only once the layers are merged.</summary>
 internal static class ModelFormat
 {
     public static readonly Field<YamlNode> Nodes = new("nodes", Applies.Always, new UnreadShape(NodesFormat.Shape),
@@ -277,7 +278,8 @@ internal sealed record ModelVariant(
     /// <summary>The keys <c>faults</c>, <c>liars</c> and <c>set-config</c> as written.</summary>
     internal IReadOnlyList<YamlEntry> Additions { get; init; } = [];
 
-    /// <summary>The <see cref="Additions"/> that are <c>[]</c>, and so remove the entries of the lower layers.</summary>
+    /// <summary>The <see cref="Additions"/> that are <c>[]</c>, and so remove the entries of the lower
+    /// layers.</summary>
     internal IEnumerable<string> Cleared =>
         Additions.Where(entry => entry.Value.SaysNothing).Select(entry => entry.Key.Text);
 

@@ -3,14 +3,16 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Something that a planned run must have for a scenario key to take effect. Planning warns about a key whose need no run meets.</summary>
+/// <summary>Something that a planned run must have for a scenario key to take effect. Planning warns about a key whose
+/// need no run meets.</summary>
 /// <param name="OnlyIf">The requirement as a clause, for the key reference: "broadcasts use gossip".</param>
 /// <param name="Reason">How a run misses it: "broadcasts are direct".</param>
 /// <param name="Remedy">What the user can do: "write 'broadcast: gossip' under 'network'".</param>
 /// <param name="Holds">False only if the key cannot change the run, whatever the seed.</param>
 internal sealed record KeyNeed(string OnlyIf, string Reason, string Remedy, Func<KeyUse, bool> Holds)
 {
-    /// <summary>Whether the key draws the warning even with its default value, because writing it shows that the user expects it to apply.</summary>
+    /// <summary>Whether the key draws the warning even with its default value, because writing it shows that the user
+    /// expects it to apply.</summary>
     public bool CoversDefault { get; init; }
 }
 

@@ -2,7 +2,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The keys of a model variant: an entry of <c>conditions</c> or of an assumption's <c>instead</c>. It has a name, and overrides inputs of the scenario, either as nested sections or by their paths.</summary>
+/// <summary>The keys of a model variant: an entry of <c>conditions</c> or of an assumption's <c>instead</c>. It has a
+/// name, and overrides inputs of the scenario, either as nested sections or by their paths.</summary>
 internal static class VariantFormat
 {
     private static readonly Field<YamlScalar> Name = new("name", Applies.Always,

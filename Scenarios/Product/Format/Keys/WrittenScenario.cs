@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A parsed scenario, validated section by section but not yet merged with its profile. A <see cref="YamlScalar"/> is a value with its position in the file, for error messages.</summary>
+/// <summary>A parsed scenario, validated section by section but not yet merged with its profile. A
+/// <see cref="YamlScalar"/> is a value with its position in the file, for error messages.</summary>
 /// <param name="NameAt">The name, with its position.</param>
 /// <param name="Model">The sections that override the profile, still as YAML.</param>
 /// <param name="WarmupViews">Null for the default.</param>
@@ -64,7 +65,8 @@ internal sealed record WrittenScenario(
     internal IEnumerable<ModelVariant> StudyOverrides =>
         Conditions.Concat(Assumed.SelectMany(assumption => assumption.Instead)).Where(other => other.Study is not null);
 
-    /// <summary>The profile after planning has turned the pasted flags of other roles (<see cref="RoleFlag"/>) into keys of the scenario or the profile; null before that.</summary>
+    /// <summary>The profile after planning has turned the pasted flags of other roles (<see cref="RoleFlag"/>) into
+    /// keys of the scenario or the profile; null before that.</summary>
     internal Profile? ProfileWithFlags { get; init; }
 
     /// <summary>The time compression already applied; null for none.</summary>
@@ -84,7 +86,8 @@ internal sealed record WrittenScenario(
     /// <summary>The <c>set-config</c> of the sets that have none of their own.</summary>
     internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
 
-    /// <summary>For a scripted upgrade without a <c>duration</c>, the divergence window that sets its length; otherwise null.</summary>
+    /// <summary>For a scripted upgrade without a <c>duration</c>, the divergence window that sets its length; otherwise
+    /// null.</summary>
     internal DivergenceWindow? ScriptWindow { get; init; }
 
     public WrittenMap? Map { get; init; }

@@ -11,7 +11,8 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     /// <summary>Whether the release raises only the patch number.</summary>
     public bool IsPatch { get; init; }
 
-    /// <summary>Whether the old image still executes the first block of a new protocol version, under the old rules.</summary>
+    /// <summary>Whether the old image still executes the first block of a new protocol version, under the old
+    /// rules.</summary>
     public bool StopsLate { get; init; }
 
     /// <summary>What differs in an affected chunk: state, events or registers.</summary>

@@ -44,7 +44,8 @@ internal sealed record ParameterSet(
     /// <summary>This set's faults, Byzantine nodes and outages; null for the scenario's.</summary>
     internal InjectedFaults? InjectedFaults { get; init; }
 
-    /// <summary>The lists inside sections whose entries this set or its variant edits, whole and as the keys of a set.</summary>
+    /// <summary>The lists inside sections whose entries this set or its variant edits, whole and as the keys of a
+    /// set.</summary>
     internal YamlMapping? EditedLists { get; init; }
 
     /// <summary>The set's own keys; null if the set was created in code.</summary>

@@ -27,7 +27,8 @@ internal sealed class PlannedOperations(PlannedFacts facts)
     public bool MaySwap => MayRespond || upgrade.Releases.Count > 0 || upgrade.Operators.Restarts?.Lasting is not null
         || upgrade.Rollouts.Any(rollout => rollout.AddsSwapDelay);
 
-    /// <summary>Whether operators react to more than a node's exit, for example with a recovery, a drain or a spork.</summary>
+    /// <summary>Whether operators react to more than a node's exit, for example with a recovery, a drain or a
+    /// spork.</summary>
     public bool MayRespond => MayExtendRun || upgrade.Recoveries.Count > 0
         || upgrade.Strategy.Spork is not null || upgrade.Strategy.InitialRange is not null;
 
@@ -108,7 +109,8 @@ internal sealed class PlannedOperations(PlannedFacts facts)
         // Only a node that stops as outdated gets a release.
         SortedSet<int> given = Given(MayStop(role) ? upgrade : upgrade with { Releases = [] },
             node => facts.Spec.Nodes[node].Role == role);
-        // The planned spec puts all candidates of a random 'initial' entry on its image. Under a real seed, they may have that of another entry, or the first image.
+        // The planned spec puts all candidates of a random 'initial' entry on its image. Under a real seed, they may
+        // have that of another entry, or the first image.
         IReadOnlyList<WrittenInitial> initial = facts.Scenario.Upgrade?.Initial ?? [];
         if (initial.Any(entry => Selectors.Vary(entry.Nodes, facts.Scenario) || entry.ChancePerMillion is not null))
             given.UnionWith(initial.Select(entry => ImageName.IndexOf(entry.Image, upgrade.Images)).Append(0));

@@ -6,7 +6,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A resolved scenario: the network model, the parameter sets to compare and the expectations. A variant is a copy of it under a condition or another assumption. "Study" means its <c>upgrade-study</c>, whose arms (one per set and strategy) have become its sets.</summary>
+/// <summary>A resolved scenario: the network model, the parameter sets to compare and the expectations. A variant is a
+/// copy of it under a condition or another assumption. "Study" means its <c>upgrade-study</c>, whose arms (one per set
+/// and strategy) have become its sets.</summary>
 public sealed record Scenario
 {
     internal string Name { get => Origin.Text; init => Origin = ScenarioName.Decode(value); }
@@ -179,7 +181,8 @@ public sealed record Scenario
     /// <summary>Names of the <c>conditions</c>: variants, such as added faults, whose impact is measured.</summary>
     internal IReadOnlyList<string> Conditions { get; init; } = [];
 
-    /// <summary>This variant's overrides that a set's own keys cancel. The base case has those of all variants.</summary>
+    /// <summary>This variant's overrides that a set's own keys cancel. The base case has those of all
+    /// variants.</summary>
     internal IReadOnlyList<Analysis.Result.CancelledOverride> Cancelled { get; init; } = [];
 
     /// <summary>The conditions' probabilities.</summary>
@@ -331,7 +334,8 @@ public sealed record Scenario
         init;
     } = Criteria.Default;
 
-    /// <summary>Replaces lost sealing time by downtime with a runbook, and halts by the halt risk if estimated.</summary>
+    /// <summary>Replaces lost sealing time by downtime with a runbook, and halts by the halt risk if
+    /// estimated.</summary>
     private Criteria WithExpectedValues(Criteria written)
     {
         string[] names = [.. written.Decides.Select(ExpectedValueOf)];

@@ -51,7 +51,8 @@ internal static class Selectors
         _ => [],
     };
 
-    /// <summary>The selector of some Byzantine nodes, and any others of their behaviour. Those are found by building the behaviour with a resolver that records each selector.</summary>
+    /// <summary>The selector of some Byzantine nodes, and any others of their behaviour. Those are found by building
+    /// the behaviour with a resolver that records each selector.</summary>
     private static List<WrittenSelector> OfByzantine(WrittenByzantine byzantine)
     {
         List<WrittenSelector> all = [byzantine.Who];

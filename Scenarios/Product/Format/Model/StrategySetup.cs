@@ -3,7 +3,9 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Tells a study how to plan a correct upgrade under one strategy. Each setup fills an <see cref="UpgradePlan"/> with scenario YAML: the strategy's options, the governance actions, and the keys of the old and the new image.</summary>
+/// <summary>Tells a study how to plan a correct upgrade under one strategy. Each setup fills an
+/// <see cref="UpgradePlan"/> with scenario YAML: the strategy's options, the governance actions, and the keys of the
+/// old and the new image.</summary>
 /// <param name="Name">The strategy's name in scenarios.</param>
 /// <param name="Complete">Fills an empty plan for a change.</param>
 internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChange, UpgradePlan> Complete)

@@ -12,7 +12,8 @@ internal sealed record WrittenStudy(
     SourcePosition At, IReadOnlyList<StrategySetup> Strategies, StudyChange Change, StudyRollout Rollout,
     StudyRestarts? Restarts, YamlMapping? Restores, StudyJoiners? Joiners, YamlMapping Operators)
 {
-    /// <summary>The study's YAML under the key <c>upgrade-study</c>, in which an <see cref="InputPath"/> finds its value.</summary>
+    /// <summary>The study's YAML under the key <c>upgrade-study</c>, in which an <see cref="InputPath"/> finds its
+    /// value.</summary>
     public required YamlMapping Keys { get; init; }
 
     /// <summary>A node's mean time online between two random restarts; null for none.</summary>

@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Rejects the columns of a user's table of parameter sets that are no sets, although their numbers would parse: differences, ratios and an input's allowed range.</summary>
+/// <summary>Rejects the columns of a user's table of parameter sets that are no sets, although their numbers would
+/// parse: differences, ratios and an input's allowed range.</summary>
 internal static class DerivedHeadings
 {
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
@@ -14,7 +15,8 @@ internal static class DerivedHeadings
         + @"\b(change|chg|diff|difference|delta|ratio|increase|decrease|reduction|deviation|vs|versus)s?\b"
         + @"|[Δ∆±]|\+/-|^\W*(%|percent|factor)\W*(\z|of\b)", AnyCase);
 
-    /// <summary>A heading that is only an end of a range, with an optional unit, such as "Min (ms)". "Max throughput" does not match, as it names a set.</summary>
+    /// <summary>A heading that is only an end of a range, with an optional unit, such as "Min (ms)". "Max throughput"
+    /// does not match, as it names a set.</summary>
     private static readonly Regex Limits = new(
         @"^((allowed|valid|safe|recommended) )?(((min|max)(imum)?|lower|upper|range|bounds?|limits?|step)\b\W*)+"
         + @"(values?|allowed|size)?\W*((in )?([nuµm]?s|sec|seconds)\W*|[(\[].*)?\z", AnyCase);

@@ -16,7 +16,8 @@ internal sealed record EntryStep(Field Field, EntryAddress? Entry = null)
         keys?.Find(Field.Key) is { } list ? Field.Shape.ListForm!.ItemsOf(list) : [];
 }
 
-/// <summary>A key inside a list's entry, such as <c>faults.crash.2.share</c> or <c>upgrade.images.v2.bugs.chance</c>. It reads and replaces that value in a layer, which is the YAML mapping of a scenario, variant or set.</summary>
+/// <summary>A key inside a list's entry, such as <c>faults.crash.2.share</c> or <c>upgrade.images.v2.bugs.chance</c>.
+/// It reads and replaces that value in a layer, which is the YAML mapping of a scenario, variant or set.</summary>
 /// <param name="steps">From a top-level input down to the value.</param>
 internal sealed class EntryKey(EntryStep[] steps)
 {
@@ -92,7 +93,8 @@ internal sealed class EntryKey(EntryStep[] steps)
     public bool HasKeysOf(EntryKey other) => steps.Zip(other.Steps).All(pair => pair.First.Field == pair.Second.Field
         || (IsSize && other.IsSize && (pair.First.Field, pair.Second.Field) == (Leaf, other.Leaf)));
 
-    /// <summary>This key once for each entry of its kind in a layer's top-level list, with that entry's address.</summary>
+    /// <summary>This key once for each entry of its kind in a layer's top-level list, with that entry's
+    /// address.</summary>
     public IEnumerable<EntryKey> EachIn(YamlMapping keys) => steps[0].Entry!.OfKind(steps[0].ItemsIn(keys))
         .Select(index => ForEntry(depth: 0, steps[0].ItemsIn(keys), index));
 

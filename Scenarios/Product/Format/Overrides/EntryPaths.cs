@@ -2,12 +2,15 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Parses and lists the paths of keys inside list entries, such as <c>faults.crash.2.share</c>. It uses only the schema, so it does not know whether a scenario has such an entry. A path is an array of steps, one per key. After a list's key, an address picks the entry: by kind (<c>crash</c>), name or number.</summary>
+/// <summary>Parses and lists the paths of keys inside list entries, such as <c>faults.crash.2.share</c>. It uses only
+/// the schema, so it does not know whether a scenario has such an entry. A path is an array of steps, one per key.
+/// After a list's key, an address picks the entry: by kind (<c>crash</c>), name or number.</summary>
 internal static class EntryPaths
 {
     private const int MaxWords = 20;
 
-    /// <summary>The keys of each kind of fault and Byzantine behaviour, outside nested lists. They are listed among the inputs, so that the ends of their paths serve as short names.</summary>
+    /// <summary>The keys of each kind of fault and Byzantine behaviour, outside nested lists. They are listed among the
+    /// inputs, so that the ends of their paths serve as short names.</summary>
     public static IReadOnlyList<EntryKey> OfTroubles => field ??=
     [
         .. InjectedFaults.Lists.SelectMany(list => Inside([new(list)]))
@@ -38,7 +41,8 @@ internal static class EntryPaths
             .Where(HasEntry).Select(steps => new EntryKey(steps)).FirstOrDefault();
     }
 
-    /// <summary>The keys inside list entries at or below a path. Entries are addressed by kind, or not at all.</summary>
+    /// <summary>The keys inside list entries at or below a path. Entries are addressed by kind, or not at
+    /// all.</summary>
     public static IEnumerable<EntryKey> Inside(EntryStep[] path) => Below(path[^1].Field)
         .Select(EntryStep[] (tail) => [.. path[..^1], .. tail]).Where(HasEntry).Select(steps => new EntryKey(steps));
 
@@ -48,7 +52,8 @@ internal static class EntryPaths
     private static IEnumerable<Field> KeysIn(Field section) =>
         section.Shape.Forms.Where(form => form != section.Shape.EntryForm).SelectMany(form => form.Fields);
 
-    /// <summary>Every path that starts at a key: itself, those through its section, and those through its list's entries.</summary>
+    /// <summary>Every path that starts at a key: itself, those through its section, and those through its list's
+    /// entries.</summary>
     private static IEnumerable<EntryStep[]> Below(Field key)
     {
         yield return [new(key)];

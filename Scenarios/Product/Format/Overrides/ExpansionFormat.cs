@@ -7,7 +7,9 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="DefaultMetrics">The primary metrics that the study had without <c>decides</c>.</param>
 internal sealed record WrittenExpansion(IReadOnlyList<StudyArm> Arms, IReadOnlyList<string> DefaultMetrics);
 
-/// <summary>The scenario key <c>expanded</c>, which <c>plan --expand</c> writes when it rewrites an upgrade study as ordinary keys. It records the arm (strategy and sweep levels) that each set was, so that both get the same Answer.</summary>
+/// <summary>The scenario key <c>expanded</c>, which <c>plan --expand</c> writes when it rewrites an upgrade study as
+/// ordinary keys. It records the arm (strategy and sweep levels) that each set was, so that both get the same
+/// Answer.</summary>
 internal static class ExpansionFormat
 {
     private static readonly Field<string> Set = new("set", Applies.Always, Scalars.SetName, "The arm's set.",

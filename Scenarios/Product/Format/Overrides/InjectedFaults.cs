@@ -4,13 +4,15 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>The faults, Byzantine nodes and random outages of one set under some model variants.</summary>
 /// <remarks>A set's list replaces the scenario's, paths change its entries, and then the variants add theirs.</remarks>
-/// <param name="Keys">The YAML keys <c>faults</c>, <c>liars</c> and <c>outages</c>, as a scenario would write them.</param>
+/// <param name="Keys">The YAML keys <c>faults</c>, <c>liars</c> and <c>outages</c>, as a scenario would write
+/// them.</param>
 internal sealed record InjectedFaults(
     YamlMapping Keys, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenByzantine> Liars, WrittenOutage? Outages)
 {
     public static readonly IReadOnlyList<Field> Lists = [OverrideLayer.Faults, OverrideLayer.Liars];
 
-    /// <summary>Whether a scenario's, variant's or set's keys override the faults, Byzantine nodes or outages.</summary>
+    /// <summary>Whether a scenario's, variant's or set's keys override the faults, Byzantine nodes or
+    /// outages.</summary>
     public static bool AreIn(YamlMapping layer) => OverrideLayer.EnvironmentIn(layer).Entries
         .Any(entry => entry.Key.Text.Split('.')[0] is "faults" or "liars" or "outages");
 
@@ -40,7 +42,8 @@ internal sealed record InjectedFaults(
     public static IEnumerable<WrittenFault> AllFaults(WrittenScenario text) =>
         AllEntries(text, OverrideLayer.Faults).Select(FaultFormat.Shape.Read);
 
-    /// <summary>The first of <c>faults</c>, <c>liars</c> and <c>outages</c> that any set has in the base case or under a condition; null for none.</summary>
+    /// <summary>The first of <c>faults</c>, <c>liars</c> and <c>outages</c> that any set has in the base case or under
+    /// a condition; null for none.</summary>
     public static string? FirstIn(WrittenScenario text)
     {
         if (Lists.FirstOrDefault(list => AllEntries(text, list).Any()) is { } used) return used.Key;
@@ -54,7 +57,8 @@ internal sealed record InjectedFaults(
     public YamlMapping Into(YamlMapping scenario) => Lists.Append(OverrideLayer.Outages)
         .Aggregate(scenario, (all, field) => all.With(field.Key, Keys.Find(field.Key)));
 
-    /// <summary>A set's keys with these faults, Byzantine nodes and outages, and <c>none</c> for each that is missing, so that it inherits nothing.</summary>
+    /// <summary>A set's keys with these faults, Byzantine nodes and outages, and <c>none</c> for each that is missing,
+    /// so that it inherits nothing.</summary>
     public YamlMapping IntoSet(YamlMapping set) => Lists.Append(OverrideLayer.Outages).Aggregate(
         set, (all, field) => all.With(field.Key, Keys.Find(field.Key) ?? Yaml.Word(Field.None)));
 

@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The one list of inputs that sets, sweeps, conditions, maps, searches and sliders can vary. An input is found by its path, a declared short name, or an ending of its path that no other input has.</summary>
+/// <summary>The one list of inputs that sets, sweeps, conditions, maps, searches and sliders can vary. An input is
+/// found by its path, a declared short name, or an ending of its path that no other input has.</summary>
 internal static class InputList
 {
     /// <summary>The scenario's keys that no layer can override, each with the reason that users see.</summary>
@@ -82,7 +83,8 @@ internal static class InputList
         .Select(entry => $"all sets share '{entry.Path}', as {entry.Because}; write a scenario for each value")
         .FirstOrDefault();
 
-    /// <summary>The inputs without those that repeat another inside a release or a scripted upgrade, unless all do.</summary>
+    /// <summary>The inputs without those that repeat another inside a release or a scripted upgrade, unless all
+    /// do.</summary>
     private static InputPath[] PreferOriginals(IEnumerable<InputPath> inputs) =>
         inputs.All(input => input.IsCopy) ? [.. inputs] : [.. inputs.Where(input => !input.IsCopy)];
 

@@ -27,7 +27,8 @@ internal readonly record struct InputNumber(decimal Amount, string Unit)
     public string Text => IsDuration ? GoDuration.FormatFlag(new SimDuration((long)Amount))
         : FormattableString.Invariant($"{Amount:0.############}{Unit}");
 
-    /// <summary>Parses a number, percentage, factor, duration, bandwidth or size; null for a word, period or section.</summary>
+    /// <summary>Parses a number, percentage, factor, duration, bandwidth or size; null for a word, period or
+    /// section.</summary>
     public static InputNumber? Of(YamlNode? value)
     {
         if (value is not YamlScalar { Text: [(>= '0' and <= '9') or '-' or '+' or '.', ..] text }) return null;

@@ -2,8 +2,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Applies the edits that a set and some model variants make to single entries of lists, such as <c>faults.crash.2.share: 5%</c>. A layer is the YAML mapping of one of them.</summary>
-/// <remarks>A layer that replaces a list discards the edits below it. Addresses refer to the list before any edit.</remarks>
+/// <summary>Applies the edits that a set and some model variants make to single entries of lists, such as
+/// <c>faults.crash.2.share: 5%</c>. A layer is the YAML mapping of one of them.</summary>
+/// <remarks>A layer that replaces a list discards the edits below it. Addresses refer to the list before any
+/// edit.</remarks>
 /// <param name="set">Null for the sets that change nothing.</param>
 /// <param name="variants">In ascending precedence.</param>
 internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> variants)
@@ -114,7 +116,8 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
         var other => other,
     };
 
-    /// <param name="Places">For each step of the key, the index of its list entry; null where the step has no list.</param>
+    /// <param name="Places">For each step of the key, the index of its list entry; null where the step has no
+    /// list.</param>
     private sealed record Edit(EntryKey Key, YamlNode Value, int?[] Places)
     {
         /// <summary>Whether both set one value by other addresses, or one replaces a list that the other addresses.

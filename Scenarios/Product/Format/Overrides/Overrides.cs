@@ -72,7 +72,8 @@ internal static class Overrides
                where keys.Length > 0
                select new CancelledOverride(name, set.Name, string.Join(", ", keys)),
         ];
-        // If all sets replace the same keys of a profile's variant, it is as if the scenario did, so nothing is reported.
+        // If all sets replace the same keys of a profile's variant, it is as if the scenario did, so nothing is
+        // reported.
         bool isSameInAllSets = all.Length == sets.Count && all.All(cancelled => cancelled.Keys == all[0].Keys);
         return scenario is not null && isSameInAllSets ? [] : all;
 

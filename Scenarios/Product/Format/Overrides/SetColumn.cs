@@ -101,7 +101,8 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
         return fitsInCell ? new(heading, input!.Path, input.Field.Shape, unit) : null;
     }
 
-    /// <summary>A number with a decimal point, and with the heading's unit if it has none; other text is kept.</summary>
+    /// <summary>A number with a decimal point, and with the heading's unit if it has none; other text is
+    /// kept.</summary>
     private string Normalized(string text, DecimalSign sign)
     {
         if (Number.Match(text) is not { Success: true, Groups: var parts }) return text;

@@ -103,7 +103,8 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
         };
     }
 
-    /// <summary>Whether a line of cells lists units: it has no digit, and a unit such as "ms" under some input.</summary>
+    /// <summary>Whether a line of cells lists units: it has no digit, and a unit such as "ms" under some
+    /// input.</summary>
     public static bool AreUnits(Line cells, Line headings) => !cells.Any(cell => cell.Text.Any(char.IsAsciiDigit))
         && cells.Zip(headings).Any(pair => SetColumn.Find(pair.Second) is { IsText: false } && IsUnit(pair.First));
 

@@ -3,7 +3,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Reads <c>sets: sets.csv</c>, a table with a set in each row or in each column, into the YAML list of its sets. <see cref="SetGrid"/> finds the layout, and a <see cref="SetColumn"/> reads the cells under one heading.</summary>
+/// <summary>Reads <c>sets: sets.csv</c>, a table with a set in each row or in each column, into the YAML list of its
+/// sets. <see cref="SetGrid"/> finds the layout, and a <see cref="SetColumn"/> reads the cells under one
+/// heading.</summary>
 internal sealed class SetTable
 {
     public const int MaxColumns = 1_000;

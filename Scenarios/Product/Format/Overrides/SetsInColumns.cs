@@ -5,7 +5,9 @@ using Line = System.Collections.Generic.IReadOnlyList<FlowSim.Scenarios.Reading.
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Reads a table with an input in each row and a set in each column: <c>Parameter | Current | Proposed</c>. <see cref="Find"/> locates the column of inputs and the header row. <see cref="Grid"/> then sorts the other columns into units, remarks and sets.</summary>
+/// <summary>Reads a table with an input in each row and a set in each column: <c>Parameter | Current | Proposed</c>.
+/// <see cref="Find"/> locates the column of inputs and the header row. <see cref="Grid"/> then sorts the other columns
+/// into units, remarks and sets.</summary>
 internal sealed class SetsInColumns
 {
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;

@@ -14,7 +14,8 @@ internal static class SweepFactors
         || (scenario.Find(SweepFormat.EachSet.Key) is { } word
             && Scalars.Truth.Takes(word) && Scalars.Truth.Read(word));
 
-    /// <summary>Whether crossing is implied: in an upgrade study, and by a sweep of the network, faults or list entries.</summary>
+    /// <summary>Whether crossing is implied: in an upgrade study, and by a sweep of the network, faults or list
+    /// entries.</summary>
     public static bool MustCross(YamlMapping scenario) =>
         scenario.Find(StudyFormat.Key.Key) is not null || In(scenario).Any(factor => factor.Input.IsExternal);
 
@@ -65,7 +66,8 @@ internal static class SweepFactors
     {
         InputPath input = InputList.FindByName(level.Key.Text)!;
         InputNumber? written = InputNumber.Of(level.Value);
-        // Only external inputs get a size or bandwidth as a number. For the others it stays text, as in the tables of earlier releases.
+        // Only external inputs get a size or bandwidth as a number. For the others it stays text, as in the tables of
+        // earlier releases.
         double? number = input.IsExternal ? written?.InBaseUnit : null;
         return new FactorLevel(level.Key.Text, FlowText.Format(level.Value), number ?? NumberOf(level.Value))
         {

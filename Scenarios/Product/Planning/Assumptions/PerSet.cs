@@ -11,7 +11,8 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
 
     public PerSet<T> Where(Func<T, bool> applies) => new([.. items.Where(applies)], setOf);
 
-    /// <summary>Words a text value, as in <c>5 min (in guide) or 10 s (in the other sets)</c>; null if no item has one.</summary>
+    /// <summary>Words a text value, as in <c>5 min (in guide) or 10 s (in the other sets)</c>; null if no item has
+    /// one.</summary>
     public string? Text(Func<T, string?> value)
     {
         string?[] values = [.. items.Select(value)];
@@ -35,7 +36,8 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
     public string? Time(Func<T, SimDuration?> value) =>
         Number(item => value(item)?.Nanoseconds, time => StudyText.Interval(new SimDuration(time)));
 
-    /// <summary>Words a range of times like <see cref="Text"/>. Many ranges give the one that covers them all.</summary>
+    /// <summary>Words a range of times like <see cref="Text"/>. Many ranges give the one that covers them
+    /// all.</summary>
     public string? Range(Func<T, SimDuration> shortest, Func<T, SimDuration> longest)
     {
         if (items.Count == 0) return null;

@@ -6,7 +6,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Builds the table of assumptions that a report shows: a row of sentences for each topic, such as the load or the operators, and a row for what each condition changes. A sentence is "stated" if it only repeats keys that the user wrote, and so is no news.</summary>
+/// <summary>Builds the table of assumptions that a report shows: a row of sentences for each topic, such as the load or
+/// the operators, and a row for what each condition changes. A sentence is "stated" if it only repeats keys that the
+/// user wrote, and so is no news.</summary>
 internal static class ScenarioAssumptions
 {
     private const string RatePath = "pipeline.workload.rate";
@@ -119,7 +121,8 @@ internal static class ScenarioAssumptions
     private static PerSet<ParameterSet> SetsOf(Scenario scenario) =>
         new(scenario.Sets, set => set.Swept.Count > 0 ? set.Written!.Series ?? "" : set.Name);
 
-    /// <summary>The sentences on what a condition changes: its faults, the sentences that differ from the base case, its other keys and its chance.</summary>
+    /// <summary>The sentences on what a condition changes: its faults, the sentences that differ from the base case,
+    /// its other keys and its chance.</summary>
     private static List<string> DescribeChanges(Scenario scenario, AssumptionRow[] baseRows, Scenario variant)
     {
         ModelVariant[] layers = [.. variant.VariantLayers.Above

@@ -7,7 +7,9 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Words the assumptions on which an upgrade study's rates depend, as in "On average, each node restarts every 30 d." Each method yields the sentences of one topic. <see cref="PerSet{T}"/> words a value over all sets, and gives null if none has it, which omits the sentence.</summary>
+/// <summary>Words the assumptions on which an upgrade study's rates depend, as in "On average, each node restarts every
+/// 30 d." Each method yields the sentences of one topic. <see cref="PerSet{T}"/> words a value over all sets, and gives
+/// null if none has it, which omits the sentence.</summary>
 /// <param name="variants">The study's sets under one condition, in real time.</param>
 /// <param name="all">Its sets under all conditions, which share a schedule.</param>
 /// <param name="first">The first set, for the times of that schedule.</param>

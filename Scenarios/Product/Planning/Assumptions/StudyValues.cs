@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Lists the values of a study's keys that neither its assumptions nor its schedule state, as in "Other inputs: change.release = patch; rollout.never = 5%."</summary>
+/// <summary>Lists the values of a study's keys that neither its assumptions nor its schedule state, as in "Other
+/// inputs: change.release = patch; rollout.never = 5%."</summary>
 internal static class StudyValues
 {
     /// <summary>Each key with its value; null where that is the default.</summary>

@@ -14,11 +14,13 @@ internal static class IneffectiveDifference
         return areIdle.Length > 0 && areIdle.All(isIdle => isIdle);
     }
 
-    /// <summary>The levels of a map's cell that are not sets, such as shares of faulty nodes. No layer has them as keys.</summary>
+    /// <summary>The levels of a map's cell that are not sets, such as shares of faulty nodes. No layer has them as
+    /// keys.</summary>
     private static IEnumerable<string> SharesOf(PlannedRun run) =>
         LayeredRun.LevelsOf(run.Scenario, run.Set).Where(level => level.Set is null).Select(level => level.Label);
 
-    /// <summary>For each value of a run's layers that the other run's layers lack, whether it takes no effect.</summary>
+    /// <summary>For each value of a run's layers that the other run's layers lack, whether it takes no
+    /// effect.</summary>
     private static IEnumerable<bool> AreIdle(LayeredRun run, KeyLayer[] layers, KeyLayer[] others) =>
         from layer in layers
         from key in WrittenKey.AllIn(layer.Keys)

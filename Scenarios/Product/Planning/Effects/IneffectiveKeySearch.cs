@@ -15,7 +15,8 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
 
     private readonly List<Lazy<KeyVerdicts>> scenarios = [];
 
-    /// <summary>Whether the file's opening comment says that a command wrote it, so that its keys are not the user's.</summary>
+    /// <summary>Whether the file's opening comment says that a command wrote it, so that its keys are not the
+    /// user's.</summary>
     private bool IsGenerated
     {
         get
@@ -27,8 +28,10 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
         }
     }
 
-    /// <summary>Adds a scenario of the file, and returns its ineffective keys. A key that scenarios share through a YAML alias counts only if none of them uses it.</summary>
-    /// <param name="variants">The scenario as written, and then its variants. It is complete before any result is asked for.</param>
+    /// <summary>Adds a scenario of the file, and returns its ineffective keys. A key that scenarios share through a
+    /// YAML alias counts only if none of them uses it.</summary>
+    /// <param name="variants">The scenario as written, and then its variants. It is complete before any result is asked
+    /// for.</param>
     public Lazy<IReadOnlyList<IneffectiveKey>> Add(IReadOnlyList<Scenario> variants)
     {
         Lazy<KeyVerdicts> verdicts = new(() => new KeyVerdicts(variants, TryResolve));

@@ -6,7 +6,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Who writes a layer of keys.</summary>
 internal enum KeyWriter { Scenario, Variant, Challenge, Set, Search }
 
-/// <summary>The keys that a scenario, a variant, a set, a search or a grid's row or column writes, for the search for keys that take no effect.</summary>
+/// <summary>The keys that a scenario, a variant, a set, a search or a grid's row or column writes, for the search for
+/// keys that take no effect.</summary>
 /// <param name="name">The name of the variant or set; null for the scenario.</param>
 /// <param name="keys">The keys, as a scenario would write them.</param>
 internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)

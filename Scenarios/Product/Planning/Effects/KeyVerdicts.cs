@@ -28,7 +28,8 @@ internal sealed class KeyVerdict(WrittenKey first)
 /// <summary>Judges each written key of one scenario over all its sets and variants.</summary>
 internal sealed class KeyVerdicts
 {
-    /// <summary>A key of a set or variant is written to be compared, and is judged apart from the scenario's own.</summary>
+    /// <summary>A key of a set or variant is written to be compared, and is judged apart from the scenario's
+    /// own.</summary>
     private readonly Dictionary<(bool IsCompared, string Path), KeyVerdict> verdicts = [];
 
     private readonly Dictionary<KeyLayer, WrittenKey[]> keysByLayer = [];

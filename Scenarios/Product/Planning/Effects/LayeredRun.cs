@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The runs of one set in one variant, with the layers of keys that they are planned from. It tells whether such a key can take effect in them.</summary>
+/// <summary>The runs of one set in one variant, with the layers of keys that they are planned from. It tells whether
+/// such a key can take effect in them.</summary>
 /// <param name="writtenSet">The set as written; null if it is unknown.</param>
 /// <param name="layers">The layers that the user wrote or selected.</param>
 internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
@@ -41,7 +42,8 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
                 continue;
             }
 
-            // All cells of a grid come from its only set. Consecutive cells differ only in their sensitivity, and so share their layers.
+            // All cells of a grid come from its only set. Consecutive cells differ only in their sensitivity, and so
+            // share their layers.
             int writtenIndex = cells.Length > 0 ? 0 : index;
             WrittenSet written = scenario.Map is not null ? set.Written! : inputs.Sets[writtenIndex];
             if (!sets.ContainsKey(written)) sets[written] = KeyLayer.Of(written);

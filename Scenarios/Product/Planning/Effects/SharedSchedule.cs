@@ -29,7 +29,8 @@ internal static class SharedSchedule
         return resolve(without) is not { } other || !AreAlike(study, other);
     }
 
-    /// <summary>Whether a set or variant writes a key to compare its values, and all runs of that comparison still have the same schedule.</summary>
+    /// <summary>Whether a set or variant writes a key to compare its values, and all runs of that comparison still have
+    /// the same schedule.</summary>
     public static bool IsSameInAll(IReadOnlyList<Scenario> variants, KeyVerdict key) =>
         key.Writers[0].Writer switch
         {

@@ -6,7 +6,8 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Expands an <c>upgrade-study</c> with <c>orderings</c> into a scenario with a grid: a column for each arm (a set under one strategy), and a row for each order of one node's upgrade events.</summary>
+/// <summary>Expands an <c>upgrade-study</c> with <c>orderings</c> into a scenario with a grid: a column for each arm (a
+/// set under one strategy), and a row for each order of one node's upgrade events.</summary>
 internal static class OrderingExpansion
 {
     private static readonly string[] ScenarioKeys =

@@ -95,7 +95,9 @@ internal static class OrderingGrid
     /// <summary>The nodes that get the new image at a fixed time of the run, in seconds.</summary>
     private static (Role Role, YamlMapping Of, int At)[] RolloutsDuringRun(OrderingArm arm, UpgradePlan plan)
     {
-        // If verifiers do not stop by themselves, no single upgrade time suits every chunk: the last chunks under the old rules arrive with the first under the new rules, once the executors are back. Upgrading one verifier early and one late keeps sealing live.
+        // If verifiers do not stop by themselves, no single upgrade time suits every chunk: the last chunks under the
+        // old rules arrive with the first under the new rules, once the executors are back. Upgrading one verifier
+        // early and one late keeps sealing live.
         if (arm.SwapsVerifiers)
         {
             return

@@ -33,7 +33,8 @@ internal static class ActivationRules
         }
     }
 
-    /// <summary>Whether a member of all epochs stops at the activation, and never gets an image that can resume.</summary>
+    /// <summary>Whether a member of all epochs stops at the activation, and never gets an image that can
+    /// resume.</summary>
     private static bool IsStranded(int node, NodeSpec spec, Activation activation, UpgradeSpec upgrade)
     {
         bool isMemberThroughout = spec is { FirstEpoch: 0, LastEpoch: int.MaxValue };

@@ -6,8 +6,12 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Finds the bounds that would let large regressions pass, and suggests a corrected YAML entry. A bound is a limit or an expectation; its ends are keys such as <c>min</c> and <c>max</c>. With <c>than</c>, it applies to the difference from a reference set.</summary>
-/// <remarks>There are two mistakes. One is to bound only the better side, as with a <c>min</c> for a latency. The other is a plain <c>5%</c> for a metric that is itself a share: that is read as percentage points, but may mean 5 % of the reference's value. All warnings on one bound suggest the same entry, which corrects both.</remarks>
+/// <summary>Finds the bounds that would let large regressions pass, and suggests a corrected YAML entry. A bound is a
+/// limit or an expectation; its ends are keys such as <c>min</c> and <c>max</c>. With <c>than</c>, it applies to the
+/// difference from a reference set.</summary>
+/// <remarks>There are two mistakes. One is to bound only the better side, as with a <c>min</c> for a latency. The other
+/// is a plain <c>5%</c> for a metric that is itself a share: that is read as percentage points, but may mean 5 % of the
+/// reference's value. All warnings on one bound suggest the same entry, which corrects both.</remarks>
 /// <param name="siblings">All entries under the bound's key.</param>
 internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLimit> siblings)
 {
@@ -15,7 +19,8 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
 
     private readonly MetricDefinition metric = bound.Limit.Metric;
 
-    /// <summary>The key that limits a deterioration, such as <c>max</c> if lower is better; null if neither direction is worse.</summary>
+    /// <summary>The key that limits a deterioration, such as <c>max</c> if lower is better; null if neither direction
+    /// is worse.</summary>
     private string? WorseSide => metric.Criterion.Preferred switch
     {
         PreferredDirection.Lower => Max,
@@ -25,7 +30,8 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
         _ => null,
     };
 
-    /// <summary>The bound's only end, if that is on the better side and no other entry bounds the worse one; otherwise null.</summary>
+    /// <summary>The bound's only end, if that is on the better side and no other entry bounds the worse one; otherwise
+    /// null.</summary>
     private BoundEnd? WrongSide
     {
         get
@@ -39,7 +45,8 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
     private BoundEnd? AmbiguousEnd =>
         AmountFormat.Whole(metric) is null ? null : bound.Ends.FirstOrDefault(IsPlainPercentage);
 
-    /// <summary>Whether the ambiguous percentage can be rewritten as a share of the reference's value. It cannot if another end is an amount in the metric's unit.</summary>
+    /// <summary>Whether the ambiguous percentage can be rewritten as a share of the reference's value. It cannot if
+    /// another end is an amount in the metric's unit.</summary>
     private bool MeansRelative =>
         AmbiguousEnd is not null && bound.Ends.All(end => end.IsZero || end.IsOpen || IsPlainPercentage(end));
 
@@ -96,7 +103,8 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
         return coversConditions && (side is Min ? other.Limit.Min : other.Limit.Max) is not null;
     }
 
-    /// <summary>Gives an end's percentage an explicit meaning, and moves a lone end to the worse side. Other entries are unchanged.</summary>
+    /// <summary>Gives an end's percentage an explicit meaning, and moves a lone end to the worse side. Other entries
+    /// are unchanged.</summary>
     private YamlEntry Corrected(YamlEntry entry)
     {
         if (bound.Ends.FirstOrDefault(boundEnd => boundEnd.Key == entry.Key.Text) is not { } end) return entry;

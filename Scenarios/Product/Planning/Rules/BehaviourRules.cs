@@ -6,7 +6,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Warnings about plans whose change of execution rules makes nodes diverge regardless of what operators do. A behaviour is one set of execution rules in an image. It is tied to an activation by a key such as <c>from-height</c>.</summary>
+/// <summary>Warnings about plans whose change of execution rules makes nodes diverge regardless of what operators do. A
+/// behaviour is one set of execution rules in an image. It is tied to an activation by a key such as
+/// <c>from-height</c>.</summary>
 /// <remarks>Entries under <c>mistakes</c> and <c>initial</c> are taken as intentional.</remarks>
 internal static class BehaviourRules
 {
@@ -43,7 +45,8 @@ internal static class BehaviourRules
         }
     }
 
-    /// <summary>The height from which the rules of a rollout's image are correct; null unless they differ from the rules in force when the rollout begins, and that height is still ahead.</summary>
+    /// <summary>The height from which the rules of a rollout's image are correct; null unless they differ from the
+    /// rules in force when the rollout begins, and that height is still ahead.</summary>
     private static ulong? FutureHeightOfRules(Rollout rollout, SpecifiedChange.FromHeight[] changes, PlannedRun run)
     {
         IReadOnlyList<Image> images = run.Spec.Upgrade!.Images;
@@ -130,7 +133,8 @@ internal static class BehaviourRules
     public static IEnumerable<ContractCall> GovernanceCalls(PlannedRun run) =>
         (run.Spec.Protocol?.Governance ?? []).OrderBy(act => act.At).Select(act => act.Call);
 
-    /// <summary>The changes of the correct rules: those under <c>specified</c>, or else those that governance's calls imply.</summary>
+    /// <summary>The changes of the correct rules: those under <c>specified</c>, or else those that governance's calls
+    /// imply.</summary>
     private static IReadOnlyList<SpecifiedChange> ChangesOf(PlannedRun run) => run.Spec.Upgrade!.Specified.Count > 0
         ? run.Spec.Upgrade.Specified
         : run.Spec.Upgrade.Strategy.Changes(run.Spec.Upgrade.Images, [.. GovernanceCalls(run)]);

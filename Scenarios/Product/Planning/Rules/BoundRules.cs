@@ -8,7 +8,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Finds the bounds, such as limits and expectations, that no value of their metric can break. The rules take one run of each parameter set.</summary>
+/// <summary>Finds the bounds, such as limits and expectations, that no value of their metric can break. The rules take
+/// one run of each parameter set.</summary>
 internal static class BoundRules
 {
     public static IEnumerable<Note> Ambiguous(PlannedRun[] sets) => AmbiguousBound.Notes(sets[0].Scenario);

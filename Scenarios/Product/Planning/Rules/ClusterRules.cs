@@ -3,7 +3,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks that a cluster exists when a node selector names it. Each epoch forms new clusters, whose numbers continue from those of the epoch before, so a cluster's number implies its epoch.</summary>
+/// <summary>Checks that a cluster exists when a node selector names it. Each epoch forms new clusters, whose numbers
+/// continue from those of the epoch before, so a cluster's number implies its epoch.</summary>
 internal static class ClusterRules
 {
     /// <summary>Rejects a cluster of an epoch that a run does not reach.</summary>

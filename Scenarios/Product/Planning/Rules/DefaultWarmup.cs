@@ -55,7 +55,8 @@ internal static class DefaultWarmup
                     $"{WarmupBefore(next, run.Set.Epoch.TargetView)}', or a later {next.Kind}")));
     }
 
-    /// <summary>Whether the primary metrics and all bounds concern only periods of the run, or symptoms. Periods include events in the warm-up, which then need no warning.</summary>
+    /// <summary>Whether the primary metrics and all bounds concern only periods of the run, or symptoms. Periods
+    /// include events in the warm-up, which then need no warning.</summary>
     private static bool JudgesOnlyPeriods(Scenario scenario) => scenario.Criteria is { Decides.Count: > 0 } criteria
         && criteria.Decides.All(metric => RunPeriods.Has(metric) || criteria.RanksByPeriod(metric))
         && scenario.Expectations.Select(expectation => expectation.Limit)

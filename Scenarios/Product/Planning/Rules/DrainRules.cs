@@ -3,7 +3,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks that an upgrade can have a drain, in which execution nodes wait at the version boundary while the verification nodes upgrade.</summary>
+/// <summary>Checks that an upgrade can have a drain, in which execution nodes wait at the version boundary while the
+/// verification nodes upgrade.</summary>
 internal static class DrainRules
 {
     /// <summary>A drain needs flow-go's height-coordinated upgrade, to one release at one boundary at a time.</summary>
@@ -24,17 +25,20 @@ internal static class DrainRules
                 + "'delete-boundary' for the old height");
     }
 
-    /// <summary>Whether all boundaries are the same but for their height, and governance leaves at most one undeleted.</summary>
+    /// <summary>Whether all boundaries are the same but for their height, and governance leaves at most one
+    /// undeleted.</summary>
     private static bool HasOneBoundary(WrittenProtocol? protocol) =>
         DrainFormat.Boundaries(protocol).DistinctBy(boundary => boundary with { Height = default }).Count() == 1
         && DrainFormat.Standing(protocol).Count() <= 1;
 
-    /// <summary>Whether there is exactly one release, and it meets the boundary's version while the first image does not.</summary>
+    /// <summary>Whether there is exactly one release, and it meets the boundary's version while the first image does
+    /// not.</summary>
     private static bool HasOneReleaseFor(VersionBoundary boundary, UpgradeSpec upgrade) =>
         upgrade.Releases is [var release] && upgrade.Images[release.Image].Meets(boundary.Version)
         && !upgrade.Images[0].Meets(boundary.Version);
 
-    /// <summary>Rejects mishaps of a drain, such as <c>lost-stops</c>, that affect more nodes than the role has.</summary>
+    /// <summary>Rejects mishaps of a drain, such as <c>lost-stops</c>, that affect more nodes than the role
+    /// has.</summary>
     public static void Hazards(PlannedUpgrade plan)
     {
         if (plan is not { Spec.Drain: { } drain, Text.Drain.Text.At: var at }) return;

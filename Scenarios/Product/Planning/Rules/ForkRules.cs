@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates hard forks whose position, a height or a time, is compiled into the images. A release is the first image of each version, and may move or withdraw the fork of an earlier release.</summary>
+/// <summary>Validates hard forks whose position, a height or a time, is compiled into the images. A release is the
+/// first image of each version, and may move or withdraw the fork of an earlier release.</summary>
 internal static class ForkRules
 {
     /// <summary>

@@ -7,7 +7,8 @@ using FlowSim.Upgrades;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Validates the governance actions of an upgrade: version boundaries, versions and their timing.</summary>
-/// <remarks>Errors that the protocol itself handles are not raised if the upgrade has a <c>specified</c> key, which states the correct rules; the run then simulates the protocol's reaction.</remarks>
+/// <remarks>Errors that the protocol itself handles are not raised if the upgrade has a <c>specified</c> key, which
+/// states the correct rules; the run then simulates the protocol's reaction.</remarks>
 internal static class GovernanceRules
 {
     /// <summary>Validates version boundaries against the images and each other.</summary>
@@ -180,7 +181,8 @@ internal static class GovernanceRules
         }
     }
 
-    /// <summary>When each outdated consensus node stops for each boundary, at the target view time. Nodes that an earlier rollout reaches are left out.</summary>
+    /// <summary>When each outdated consensus node stops for each boundary, at the target view time. Nodes that an
+    /// earlier rollout reaches are left out.</summary>
     public static IEnumerable<(Height At, int Node, SimTime When)> Stops(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy: HeightCoordinatedUpgrade { Others.Consensus: { } range } } upgrade)

@@ -6,7 +6,9 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates software images and their assignment to nodes. An image lists behaviours, which are execution rules, and bugs. A behaviour's condition is a key, such as <c>from-height</c>, that limits it to some blocks.</summary>
+/// <summary>Validates software images and their assignment to nodes. An image lists behaviours, which are execution
+/// rules, and bugs. A behaviour's condition is a key, such as <c>from-height</c>, that limits it to some
+/// blocks.</summary>
 internal static class ImageRules
 {
     /// <summary>
@@ -72,7 +74,8 @@ internal static class ImageRules
                 $"under '{strategy.Name}' an image applies its first behaviour to every block; remove the others");
     }
 
-    /// <summary>Advises to remove a condition, or to replace it if the strategy's activation is compiled in and so needs one.</summary>
+    /// <summary>Advises to remove a condition, or to replace it if the strategy's activation is compiled in and so
+    /// needs one.</summary>
     private static string InsteadOfCondition(PlannedUpgrade plan) =>
         plan.Spec.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade
             ? $"write '{plan.Text.WrittenStrategy.Kind.Condition!.Key}' instead"

@@ -7,7 +7,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Plan rules for live changes (<c>set-config</c>), by which operators change a setting on running nodes. A change reaches its nodes between the times <c>At</c> and <c>At + Over</c>.</summary>
+/// <summary>Plan rules for live changes (<c>set-config</c>), by which operators change a setting on running nodes. A
+/// change reaches its nodes between the times <c>At</c> and <c>At + Over</c>.</summary>
 internal static class LiveChangeRules
 {
     private static readonly SimDuration TimeAfterChange = SimDuration.FromSeconds(60);
@@ -76,7 +77,8 @@ internal static class LiveChangeRules
         "the minimum view duration exceeds the maximum. flow-go accepts that on a running node, and cruise control "
         + $"then always aims at the maximum, {GoDuration.FormatFlag(cruise.MaxViewDuration)}");
 
-    /// <summary>Rejects a change that puts the throttle's minimum sealing lag above its maximum on every node.</summary>
+    /// <summary>Rejects a change that puts the throttle's minimum sealing lag above its maximum on every
+    /// node.</summary>
     private static void RejectCrossedLags(
         WrittenLiveChange change, IReadOnlyList<WrittenLiveChange> all, PipelineSpec pipeline)
     {

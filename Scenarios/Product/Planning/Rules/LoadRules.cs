@@ -3,7 +3,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Plan rules for load steps, which change the transaction rate for a period, and for more receipts than blocks can hold.</summary>
+/// <summary>Plan rules for load steps, which change the transaction rate for a period, and for more receipts than
+/// blocks can hold.</summary>
 internal static class LoadRules
 {
     /// <summary>Rejects load steps in a compressed scenario, as a backlog grows and drains in real time.</summary>

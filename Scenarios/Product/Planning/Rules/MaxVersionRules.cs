@@ -5,7 +5,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates plans that use <c>max-version</c>, which stops a node whose image is too new for a block. Each version boundary then begins a range of allowed versions; the initial range covers the blocks below the first one.</summary>
+/// <summary>Validates plans that use <c>max-version</c>, which stops a node whose image is too new for a block. Each
+/// version boundary then begins a range of allowed versions; the initial range covers the blocks below the first
+/// one.</summary>
 internal static class MaxVersionRules
 {
     /// <summary>

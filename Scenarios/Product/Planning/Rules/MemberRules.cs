@@ -92,7 +92,8 @@ internal static class MemberRules
         }
     }
 
-    /// <summary>Warns if any consensus node requires no approvals for a seal, from the start or after a live change.</summary>
+    /// <summary>Warns if any consensus node requires no approvals for a seal, from the start or after a live
+    /// change.</summary>
     internal static IEnumerable<Note> NoApprovals(PlannedRun run)
     {
         int[] required = [.. run.Spec.AllRequiredApprovals];
@@ -271,7 +272,8 @@ internal static class MemberRules
         drawn > verifiers ? 0
             : MathNet.Numerics.Distributions.Hypergeometric.CDF(verifiers, verifiers - offline, drawn, required - 1);
 
-    /// <summary>The members of a role at a given time, assuming that views meet their target time. Twins, which duplicate a node's identity, do not count.</summary>
+    /// <summary>The members of a role at a given time, assuming that views meet their target time. Twins, which
+    /// duplicate a node's identity, do not count.</summary>
     internal static int[] MembersAt(PlannedRun run, Role role, SimTime at)
     {
         int epoch = (int)run.Set.Epoch.EpochOf(PlannedLength.ViewAt(at, run.Set));

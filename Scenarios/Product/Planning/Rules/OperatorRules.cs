@@ -7,8 +7,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates what operators do besides rollouts: their general settings, one-off actions (acts), restores from backups, and recoveries. It also warns if they are too slow for the run's length.</summary>
-/// <remarks>A plan holds each entry twice, at the same index: as written (<c>Text</c>), with the positions for errors, and with its nodes resolved (<c>Spec</c>).</remarks>
+/// <summary>Validates what operators do besides rollouts: their general settings, one-off actions (acts), restores from
+/// backups, and recoveries. It also warns if they are too slow for the run's length.</summary>
+/// <remarks>A plan holds each entry twice, at the same index: as written (<c>Text</c>), with the positions for errors,
+/// and with its nodes resolved (<c>Spec</c>).</remarks>
 internal static class OperatorRules
 {
     /// <summary>The random draw that selects a distribution's median: the middle of the 64-bit range.</summary>
@@ -119,7 +121,8 @@ internal static class OperatorRules
     /// <summary>A disk can be cloned only if it exists and holds no node-specific data.</summary>
     private static void RejectInvalidCopy(PlannedUpgrade plan, WrittenAct entry, OperatorAct.CopyDisk clone)
     {
-        // If the epochs' members are random, late joiners are allowed, so that an unlucky seed cannot invalidate the plan.
+        // If the epochs' members are random, late joiners are allowed, so that an unlucky seed cannot invalidate the
+        // plan.
         NodeSpec from = plan.Nodes[clone.From];
         foreach (int index in clone.Nodes.Members)
         {
@@ -254,7 +257,8 @@ internal static class OperatorRules
             + "service'")];
     }
 
-    /// <summary>The earliest time at which an execution node may restart. Random crashes and outages can come at once.</summary>
+    /// <summary>The earliest time at which an execution node may restart. Random crashes and outages can come at
+    /// once.</summary>
     private static SimTime FirstRestart(RunSpec spec, UpgradeSpec upgrade)
     {
         if (upgrade.Operators.Crashes.Any(rate => rate.Role == Role.Execution)

@@ -20,7 +20,8 @@ internal static class OtherStrategy
         return !needsActivation || plan.Governance.Any(act => act.NewSoftwareFrom is not null);
     }
 
-    /// <summary>Whether the strategy supports each behaviour's condition key, such as <c>from-height</c>. A strategy without such a key allows only one behaviour per image.</summary>
+    /// <summary>Whether the strategy supports each behaviour's condition key, such as <c>from-height</c>. A strategy
+    /// without such a key allows only one behaviour per image.</summary>
     private static bool FitsImages(PlannedUpgrade plan, string name)
     {
         StrategyKind kind = StrategyFormat.Kinds.Single(strategyKind => strategyKind.Name == name);

@@ -5,7 +5,13 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The registry of plan validation rules: errors (<see cref="ErrorRule{T}"/>) and warnings
 /// (<see cref="WarningRule{T}"/>).</summary>
-/// <remarks>A setting is an error if it is contradictory or can never take effect, since the results would answer a different question than intended. Cases that the protocol itself handles, such as a boundary in the freeze period, can be simulated and get a warning, as do consistent settings that probably do not work as intended. A rule's subject is the type that it takes. Rules for the same subject run in this order and stop at the first error. To find further errors, <see cref="Draft"/> removes the invalid parts of a file, so it must list by name each rule that would report such a part as missing. Value formats are checked by the parser, and empty selectors by <see cref="NodeSelection"/>.</remarks>
+/// <remarks>A setting is an error if it is contradictory or can never take effect, since the results would answer a
+/// different question than intended. Cases that the protocol itself handles, such as a boundary in the freeze period,
+/// can be simulated and get a warning, as do consistent settings that probably do not work as intended. A rule's
+/// subject is the type that it takes. Rules for the same subject run in this order and stop at the first error. To find
+/// further errors, <see cref="Draft"/> removes the invalid parts of a file, so it must list by name each rule that
+/// would report such a part as missing. Value formats are checked by the parser, and empty selectors by
+/// <see cref="NodeSelection"/>.</remarks>
 internal static class PlanRules
 {
     public static readonly IReadOnlyList<PlanRule> All =
@@ -118,7 +124,8 @@ internal static class PlanRules
         new WarningRule<PlannedRun>(StrategyRules.AheadOfFlowGo),
     ];
 
-    /// <summary>Applies the error rules for this type of subject, except those that a <see cref="Draft"/> skips.</summary>
+    /// <summary>Applies the error rules for this type of subject, except those that a <see cref="Draft"/>
+    /// skips.</summary>
     /// <exception cref="ScenarioException">The error of the first rule that fails.</exception>
     public static void Validate<T>(T planned)
     {
@@ -169,7 +176,8 @@ internal sealed record ErrorRule<T>(Action<T> Validate, [CallerArgumentExpressio
 internal sealed record WarningRule<T>(
     Func<T, IEnumerable<Note>> Notes, [CallerArgumentExpression(nameof(Notes))] string Name = "") : PlanRule(Name)
 {
-    /// <summary>The code under which a result repeats the rule's notes as findings (<see cref="PlanCaveats"/>); null if it does not.</summary>
+    /// <summary>The code under which a result repeats the rule's notes as findings (<see cref="PlanCaveats"/>); null if
+    /// it does not.</summary>
     public string? Caveat { get; init; }
 }
 

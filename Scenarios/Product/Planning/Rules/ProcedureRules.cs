@@ -5,7 +5,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Checks that a procedure, which is a user's C# code for a rollout, can run in its scenario.</summary>
 internal static class ProcedureRules
 {
-    /// <summary>Rejects a procedure beside a drain, in a run whose length is not a time, or in compressed time.</summary>
+    /// <summary>Rejects a procedure beside a drain, in a run whose length is not a time, or in compressed
+    /// time.</summary>
     public static void Room(PlannedUpgrade plan)
     {
         foreach (WrittenRollout rollout in plan.Text.Rollouts)

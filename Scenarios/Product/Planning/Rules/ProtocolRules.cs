@@ -7,7 +7,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates the <c>protocol</c> section, and checks that each epoch's DKG (distributed key generation) can complete.</summary>
+/// <summary>Validates the <c>protocol</c> section, and checks that each epoch's DKG (distributed key generation) can
+/// complete.</summary>
 internal static class ProtocolRules
 {
     private const ulong Phases = 3;

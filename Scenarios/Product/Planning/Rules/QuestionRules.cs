@@ -12,8 +12,10 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>The runs of a scenario under all its conditions and model variants, those of the base case first.</summary>
 internal sealed record RunsOfVariants(PlannedRun[] Runs);
 
-/// <summary>Checks that a scenario's runs can measure what the scenario asks for: its primary metrics (<c>decides</c>), and its bounds, which are limits and expectations.</summary>
-/// <remarks>A variant is a copy of the scenario under a condition, or under another model assumption. <c>challenge</c> lists the variants that test whether the verdict holds.</remarks>
+/// <summary>Checks that a scenario's runs can measure what the scenario asks for: its primary metrics (<c>decides</c>),
+/// and its bounds, which are limits and expectations.</summary>
+/// <remarks>A variant is a copy of the scenario under a condition, or under another model assumption. <c>challenge</c>
+/// lists the variants that test whether the verdict holds.</remarks>
 internal static class QuestionRules
 {
     private const string OtherMetric = "name another metric";
@@ -63,7 +65,8 @@ internal static class QuestionRules
         }
     }
 
-    /// <summary>Rejects a primary metric that neither the base case nor any condition can measure. Without conditions, every variant must measure it; with them, the variants of a challenge and its base case must.</summary>
+    /// <summary>Rejects a primary metric that neither the base case nor any condition can measure. Without conditions,
+    /// every variant must measure it; with them, the variants of a challenge and its base case must.</summary>
     public static void PrimaryMetrics(RunsOfVariants all)
     {
         Scenario scenario = all.Runs[0].Scenario;
@@ -100,8 +103,10 @@ internal static class QuestionRules
     private static string OnlyBaseCase(string what) =>
         $"{what} tests only the base case, so move what it requires to the scenario, or use 'flowsim robustness'";
 
-    /// <summary>Rejects a metric that no run can measure, if a limit, an expectation, a map's outcome or a grid's scoreboard uses it.</summary>
-    /// <remarks>All given runs are under the same condition. A bound needs its metric only under the conditions where it applies.</remarks>
+    /// <summary>Rejects a metric that no run can measure, if a limit, an expectation, a map's outcome or a grid's
+    /// scoreboard uses it.</summary>
+    /// <remarks>All given runs are under the same condition. A bound needs its metric only under the conditions where
+    /// it applies.</remarks>
     public static void Metrics(PlannedRun[] runs)
     {
         Scenario scenario = runs[0].Scenario;
@@ -181,7 +186,8 @@ internal static class QuestionRules
                 + FormattableString.Invariant($"write 'seeds: 1..{seed}' for {seed} runs, or [{seed}] for one"));
     }
 
-    /// <summary>Warns of each condition or assumption that has no effect on a set, as the set overrides the same keys.</summary>
+    /// <summary>Warns of each condition or assumption that has no effect on a set, as the set overrides the same
+    /// keys.</summary>
     public static IEnumerable<Note> Cancelled(Scenario scenario) => scenario.Cancelled
         .Select(cancelled => cancelled with
         {

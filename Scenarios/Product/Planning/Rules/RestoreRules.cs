@@ -93,7 +93,8 @@ internal static class RestoreRules
         double stalls = (growth * meanGrowingRate) + ((period - growth) * RateAt(offline));
         return 1 - Math.Exp(-stalls);
 
-        // The working nodes' rate of restores, times the chance that exactly the spare ones are offline, given no stall.
+        // The working nodes' rate of restores, times the chance that exactly the spare ones are offline, given no
+        // stall.
         double RateAt(double time)
         {
             double share = 1 - Math.Exp(-time), liveChance = Binomial.CDF(share, nodes, spare);
@@ -105,7 +106,8 @@ internal static class RestoreRules
     private static SimDuration Downtime(RunSpec spec) =>
         OperatorRules.Typical(spec.Upgrade!.Operators.DowntimeOf(Role.Execution));
 
-    /// <summary>The median time to load a state in real time. It is that of a rollback, which compression does not shorten.</summary>
+    /// <summary>The median time to load a state in real time. It is that of a rollback, which compression does not
+    /// shorten.</summary>
     private static SimDuration RealLoad(PlannedRun run) => run.Spec.LongestLoad(MedianDraw, StateReload.RollBack);
 
     private static string LoadText(PlannedRun run) => StudyText.Interval(StudySchedule.Seconds(RealLoad(run)));

@@ -5,8 +5,11 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates releases, which offer an image to nodes that exit as outdated, and rollouts, which install one in waves.</summary>
-/// <remarks>A plan holds each entry twice, at the same index: as written (<c>Text</c>), and with its nodes resolved (<c>Spec</c>). The rules run once without a seed, and again for each seed if nodes are selected at random. A selector is settled once its nodes are known.</remarks>
+/// <summary>Validates releases, which offer an image to nodes that exit as outdated, and rollouts, which install one in
+/// waves.</summary>
+/// <remarks>A plan holds each entry twice, at the same index: as written (<c>Text</c>), and with its nodes resolved
+/// (<c>Spec</c>). The rules run once without a seed, and again for each seed if nodes are selected at random. A
+/// selector is settled once its nodes are known.</remarks>
 internal static class RolloutRules
 {
     /// <summary>Rejects releases that are out of order, or that no node can ever need.</summary>
@@ -156,7 +159,8 @@ internal static class RolloutRules
         }
     }
 
-    /// <summary>Whether two rollouts overlap in time with different images. Their random selectors must then draw different nodes.</summary>
+    /// <summary>Whether two rollouts overlap in time with different images. Their random selectors must then draw
+    /// different nodes.</summary>
     /// <remarks>Only certain overlaps count: a rollout paced by operator habits has no fixed end, and downtimes delay
     /// the end of waves.</remarks>
     public static bool Collide(Rollout rollout, Rollout other) =>
@@ -210,7 +214,8 @@ internal static class RolloutRules
         return events;
     }
 
-    /// <summary>Records the nodes' new image, or null if they are not certain to get it. Throws if all have it already.</summary>
+    /// <summary>Records the nodes' new image, or null if they are not certain to get it. Throws if all have it
+    /// already.</summary>
     private static void AssignImage(int?[] has, NodeSet who, int image, bool isCertain, YamlScalar name, string verb,
         string advice)
     {

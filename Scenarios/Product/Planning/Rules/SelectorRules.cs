@@ -2,10 +2,12 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks the random node selectors, such as <c>{ role: execution, count: 2 }</c>, of an upgrade that is written step by step.</summary>
+/// <summary>Checks the random node selectors, such as <c>{ role: execution, count: 2 }</c>, of an upgrade that is
+/// written step by step.</summary>
 internal static class SelectorRules
 {
-    /// <summary>Warns if an upgrade step and another entry have equal random selectors without a <c>group</c>. Each then draws its own nodes, though the author probably means the same ones.</summary>
+    /// <summary>Warns if an upgrade step and another entry have equal random selectors without a <c>group</c>. Each
+    /// then draws its own nodes, though the author probably means the same ones.</summary>
     public static IEnumerable<Note> Repeated(PlannedRun run)
     {
         // An upgrade study generates its own steps.

@@ -74,7 +74,8 @@ internal static class StrategyRules
             + "'duration', or a shorter 'preparation'")];
     }
 
-    /// <summary>Warns if a version activates once enough leaders signal readiness in their blocks, but too few consensus nodes lead a view within the period in which signals count.</summary>
+    /// <summary>Warns if a version activates once enough leaders signal readiness in their blocks, but too few
+    /// consensus nodes lead a view within the period in which signals count.</summary>
     public static IEnumerable<Note> TooFewTurns(PlannedRun run)
     {
         if (run.Spec.Upgrade?.Strategy.Readiness is not { } requested) yield break;

@@ -8,7 +8,9 @@ using static System.FormattableString;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Checks that a sweep can answer what is asked of it.</summary>
-/// <remarks>A sweep varies factors over levels, and each combination of levels is a cell, which runs as a set. If a factor is part of the environment, such as the share of offline nodes, it is the axis of a curve, and sets are compared only at the same level. Otherwise all cells are ranked.</remarks>
+/// <remarks>A sweep varies factors over levels, and each combination of levels is a cell, which runs as a set. If a
+/// factor is part of the environment, such as the share of offline nodes, it is the axis of a curve, and sets are
+/// compared only at the same level. Otherwise all cells are ranked.</remarks>
 internal static class SweepRules
 {
     /// <summary>The set that the others are compared with. A sweep's first cell may be a mere corner of its grid, so a
@@ -26,7 +28,8 @@ internal static class SweepRules
         return hasOnlyCells && scenario.Sets.Count >= LowestCell.MinCells && asksForVerdict && AxisOf(scenario) is null;
     }
 
-    /// <summary>Rejects a key or command that tests a single verdict if the sweep is a curve, which has one per level.</summary>
+    /// <summary>Rejects a key or command that tests a single verdict if the sweep is a curve, which has one per
+    /// level.</summary>
     public static void ValidateFor(string what, Scenario scenario)
     {
         if (AxisOf(scenario) is null) return;
@@ -69,7 +72,8 @@ internal static class SweepRules
                 + Invariant($"use at least {min}"));
     }
 
-    /// <summary>Warns if a scenario with a curve lists several sets that the sweep does not vary, as they get no line in it.</summary>
+    /// <summary>Warns if a scenario with a curve lists several sets that the sweep does not vary, as they get no line
+    /// in it.</summary>
     public static IEnumerable<Note> Uncrossed(Scenario scenario)
     {
         bool hasSeveralUnsweptSets = scenario is { IsArmStudy: false, Sets: [{ Swept: [] }, { Swept: [] }, ..] };

@@ -4,7 +4,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks the switches that <c>node-switches</c> or an image sets for only some nodes. A switch is a setting of the node software, and one role reads it.</summary>
+/// <summary>Checks the switches that <c>node-switches</c> or an image sets for only some nodes. A switch is a setting
+/// of the node software, and one role reads it.</summary>
 internal static class SwitchRules
 {
     /// <summary>Warns of switches and flags that reach no node of the role that reads them, or are not simulated.

@@ -46,7 +46,8 @@ internal static class TimingRules
     /// </summary>
     private sealed record Rejection(string When, string Who, string What, string Advice);
 
-    /// <summary>Models the contracts and protocol state under one latency, assuming one block per view. Actions must be passed in time order.</summary>
+    /// <summary>Models the contracts and protocol state under one latency, assuming one block per view. Actions must be
+    /// passed in time order.</summary>
     private sealed class Forecast(PlannedRun run, WrittenProtocol protocol, Latency latency)
     {
         private readonly BoundaryCalls contract = new(VersionTable.Empty(protocol.Spec.FreezePeriod));

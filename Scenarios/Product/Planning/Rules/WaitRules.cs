@@ -28,7 +28,8 @@ internal static class WaitRules
         if (text.Conditions.Any(variant => variant.Chance is not null)) yield return "remove 'chance'";
     }
 
-    /// <summary>Says how to turn compression off. An upgrade study without an explicit factor also runs uncompressed if its times are short.</summary>
+    /// <summary>Says how to turn compression off. An upgrade study without an explicit factor also runs uncompressed if
+    /// its times are short.</summary>
     private static string WithoutCompression(Scenario scenario, string shorter)
     {
         if (!scenario.IsArmStudy) return "remove 'compressed'";

@@ -1,31 +1,38 @@
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Decides up to which age an upgrade study's runs cover the backups that nodes restore. All times are real, not compressed.</summary>
-/// <remarks>To cover a backup of some age, a run must begin that long before a node gets the new image, and continue that long after the activation. If backups are older than what the runs cover, the simulated divergence rates are lower bounds.</remarks>
+/// <summary>Decides up to which age an upgrade study's runs cover the backups that nodes restore. All times are real,
+/// not compressed.</summary>
+/// <remarks>To cover a backup of some age, a run must begin that long before a node gets the new image, and continue
+/// that long after the activation. If backups are older than what the runs cover, the simulated divergence rates are
+/// lower bounds.</remarks>
 internal static class BackupAges
 {
     /// <summary>The greatest backup age that runs cover without time compression.</summary>
     /// <param name="rollout">The length of the study's longest rollout.</param>
     public static SimDuration HeldUncompressed(SimDuration rollout) => Held(rollout, factor: 1);
 
-    /// <summary>Whether some set's oldest backup is covered at a compression factor, but not at a smaller one.</summary>
+    /// <summary>Whether some set's oldest backup is covered at a compression factor, but not at a smaller
+    /// one.</summary>
     public static bool AreHeldOnlyAt(
         int factor, int smaller, IEnumerable<StudyVariant> variants, SimDuration rollout) =>
         OldestOf(variants).Any(age => age > Held(rollout, smaller) && age <= Held(rollout, factor));
 
-    /// <summary>The backup age for which all runs are planned: the greatest of any set. A set whose backups are too old to cover gets only the minimum, as more would merely raise a lower bound.</summary>
+    /// <summary>The backup age for which all runs are planned: the greatest of any set. A set whose backups are too old
+    /// to cover gets only the minimum, as more would merely raise a lower bound.</summary>
     public static SimDuration Followed(IEnumerable<StudyVariant> variants, SimDuration rollout, int factor) =>
         OldestOf(variants).Select(age => age <= Held(rollout, factor) ? age : Min(rollout)).DefaultIfEmpty().Max();
 
     private static IEnumerable<SimDuration> OldestOf(IEnumerable<StudyVariant> variants) =>
         variants.Select(variant => variant.Study.RestoreRate?.OldestBackup).OfType<SimDuration>();
 
-    /// <summary>The greatest backup age that runs cover at a factor: an hour of simulated time, or the minimum if that is more. Runs stored by old releases covered only the minimum.</summary>
+    /// <summary>The greatest backup age that runs cover at a factor: an hour of simulated time, or the minimum if that
+    /// is more. Runs stored by old releases covered only the minimum.</summary>
     private static SimDuration Held(SimDuration rollout, int factor) => OldPlanning.CutsBackups
         ? Min(rollout)
         : SimDuration.Max(Min(rollout), StudyClock.ShortestReal.Times(factor));
 
-    /// <summary>The minimum age that runs cover: ten times a rollout of an hour or more, and otherwise a fixed time.</summary>
+    /// <summary>The minimum age that runs cover: ten times a rollout of an hour or more, and otherwise a fixed
+    /// time.</summary>
     private static SimDuration Min(SimDuration rollout) =>
         rollout >= StudyClock.ShortestReal ? rollout.Times(10) : PlannedWindow.LongestRestoreTail;
 }

@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Describes an upgrade study's bug in one phrase, with all the values that its sets and sweeps give it. A <see cref="StudyVariant"/> is the study with one set's values.</summary>
+/// <summary>Describes an upgrade study's bug in one phrase, with all the values that its sets and sweeps give it. A
+/// <see cref="StudyVariant"/> is the study with one set's values.</summary>
 internal static class BugText
 {
     private static readonly Func<StudyBug, object?>[] Keys =
@@ -13,7 +14,8 @@ internal static class BugText
         bug => bug.Conditions.Spec?.SharePerMillion, bug => bug.From?.Height, bug => bug.IsInBoth,
     ];
 
-    /// <summary>The words after "a bug": its effect, its share of chunks and its conditions. Sets are described separately if one description would suggest combinations of values that no set has.</summary>
+    /// <summary>The words after "a bug": its effect, its share of chunks and its conditions. Sets are described
+    /// separately if one description would suggest combinations of values that no set has.</summary>
     public static string Describe(StudyVariant[] faulty)
     {
         if (HasEveryCombination(BugsOf(faulty))) return Merged(faulty);
@@ -31,7 +33,8 @@ internal static class BugText
         return [.. variant.Network.Nodes.Where(node => reachesAll || study.Rollout.Roles.Listed.Contains(node.Role))];
     }
 
-    /// <summary>The words after "on 1% of chunks": the conditions, any first height, whether both images have the bug, and whether verifiers share it.</summary>
+    /// <summary>The words after "on 1% of chunks": the conditions, any first height, whether both images have the bug,
+    /// and whether verifiers share it.</summary>
     public static string Conditions(params StudyVariant[] faulty)
     {
         StudyBug[] bugs = BugsOf(faulty);

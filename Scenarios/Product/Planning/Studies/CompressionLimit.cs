@@ -3,7 +3,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>An upper limit on the factor by which an upgrade study compresses time. Most limits keep a compressed interval, such as a wave, long compared with a time that does not shrink.</summary>
+/// <summary>An upper limit on the factor by which an upgrade study compresses time. Most limits keep a compressed
+/// interval, such as a wave, long compared with a time that does not shrink.</summary>
 /// <param name="Factor">The largest factor allowed.</param>
 /// <param name="Why">The reason, for messages, such as "a wave (6h) must stay 10 times as long as a restart".</param>
 internal sealed record CompressionLimit(int Factor, string Why)
@@ -14,10 +15,12 @@ internal sealed record CompressionLimit(int Factor, string Why)
     /// <summary>The reason as a fact that holds up to this factor: with "stays" for "must stay".</summary>
     public string Keeps { get; private init; } = Why;
 
-    /// <summary>The input that raises the limit when lengthened: a factor of k needs it to last k times <c>PerFactor</c> in real time. Null if no input does.</summary>
+    /// <summary>The input that raises the limit when lengthened: a factor of k needs it to last k times
+    /// <c>PerFactor</c> in real time. Null if no input does.</summary>
     public (string Input, SimDuration PerFactor)? Needs { get; init; }
 
-    /// <summary>An instruction that lifts the limit if no length does, such as "remove 'early'"; null for none.</summary>
+    /// <summary>An instruction that lifts the limit if no length does, such as "remove 'early'"; null for
+    /// none.</summary>
     public string? Remedy { get; init; }
 
     public bool LimitsRollout => Needs?.Input is Rollout;

@@ -5,7 +5,9 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Lists the limits on the factor by which an upgrade study may compress time. Restarts, image swaps and the detection of divergence shrink little or not at all, so each compressed interval must stay long compared with them.</summary>
+/// <summary>Lists the limits on the factor by which an upgrade study may compress time. Restarts, image swaps and the
+/// detection of divergence shrink little or not at all, so each compressed interval must stay long compared with
+/// them.</summary>
 /// <param name="variant">The study in one set, in real time.</param>
 /// <param name="rollout">The longest rollout of any set.</param>
 /// <param name="minDowntime">The median below which compression does not take the downtime.</param>
@@ -44,7 +46,8 @@ internal sealed class CompressionLimits(
         return limits;
     }
 
-    /// <summary>The limits of a study that keeps real time while verification nodes restart around the upgrade height.</summary>
+    /// <summary>The limits of a study that keeps real time while verification nodes restart around the upgrade
+    /// height.</summary>
     private IEnumerable<CompressionLimit> AroundHeight()
     {
         if (!study.IsRealAroundHeight) yield break;
@@ -68,7 +71,8 @@ internal sealed class CompressionLimits(
 
     private IEnumerable<CompressionLimit> InRealTime()
     {
-        // Operators restart the verification nodes, and the study keeps real time throughout, not only around the height.
+        // Operators restart the verification nodes, and the study keeps real time throughout, not only around the
+        // height.
         if (study is { SwapsVerifiers: true, IsRealAroundHeight: false })
             yield return new CompressionLimit(1, "'real-time' is throughout") { Remedy = "remove 'real-time'" };
 

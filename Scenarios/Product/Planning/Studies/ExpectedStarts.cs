@@ -65,7 +65,8 @@ internal sealed class ExpectedStarts
         (swapDelay, downtime) = (upgrade.Operators.SwapDelay, upgrade.Operators.DowntimeOf(Role.Execution));
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
         joiners = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0).Select(Mix64.Prepared)];
-        // A study's expansion lists the early joiners first under `members`, and the joiners' image first under `initial`.
+        // A study's expansion lists the early joiners first under `members`, and the joiners' image first under
+        // `initial`.
         earlyJoiners =
             run.EffectiveScenario.Protocol!.Members is [{ Selector.Count: { } count }, ..] ? count : joiners.Length;
         onNewImage = run.EffectiveScenario.Upgrade!.Initial is [{ ChancePerMillion: { } chance }, ..] ? chance : 0;
@@ -116,7 +117,8 @@ internal sealed class ExpectedStarts
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
-    /// <summary>Turns a predicate on orderings into a memoized predicate on node starts. A start's ordering is its kind, its image, and the periods of the upgrade in which it and its state lie.</summary>
+    /// <summary>Turns a predicate on orderings into a memoized predicate on node starts. A start's ordering is its
+    /// kind, its image, and the periods of the upgrade in which it and its state lie.</summary>
     public Predicate<ExpectedStart> ByOrdering(Predicate<Ordering> matches)
     {
         int periods = Enum.GetValues<UpgradePeriod>().Length;
@@ -203,7 +205,8 @@ internal sealed class ExpectedStarts
     private SimDuration DrawDelay(Quantiles time, int node, KeyedRandom.Purpose pauses) =>
         new(time.Value(isForEstimate ? pauses.Draw((ulong)node) : ulong.MaxValue / 2));
 
-    /// <param name="Rollouts">The rollouts that select the node, each with a test of whether it misses the node under a seed.</param>
+    /// <param name="Rollouts">The rollouts that select the node, each with a test of whether it misses the node under a
+    /// seed.</param>
     private sealed record Member(int Node, ulong Key, bool Joins,
         (Rollout Rollout, Predicate<KeyedRandom> Omits)[] Rollouts);
 }

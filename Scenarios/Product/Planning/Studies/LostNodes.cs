@@ -3,7 +3,9 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Predicts how many execution nodes are lost, that is, diverge or get stuck, under one strategy and seed. The outcome follows from the order of each node's upgrade events, and each such ordering is simulated once, on first use. Not thread-safe.</summary>
+/// <summary>Predicts how many execution nodes are lost, that is, diverge or get stuck, under one strategy and seed. The
+/// outcome follows from the order of each node's upgrade events, and each such ordering is simulated once, on first
+/// use. Not thread-safe.</summary>
 internal sealed class LostNodes
 {
     /// <summary>By node index: whether the node is already counted for the current seed.</summary>

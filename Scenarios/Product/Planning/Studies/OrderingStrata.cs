@@ -5,7 +5,10 @@ using static System.FormattableString;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Stratifies a study's seeds by the predicted number of diverged or stuck execution nodes.</summary>
-/// <remarks>A seed determines a schedule of operator events, from which <see cref="LostNodes"/> predicts that number without a run. An arm is one strategy under one set. A stratum depends only on the seed, so estimates are unbiased for every arm, whichever arm makes the prediction. Weights are estimated from fixed seeds that no run uses, independently of the file's seeds.</remarks>
+/// <remarks>A seed determines a schedule of operator events, from which <see cref="LostNodes"/> predicts that number
+/// without a run. An arm is one strategy under one set. A stratum depends only on the seed, so estimates are unbiased
+/// for every arm, whichever arm makes the prediction. Weights are estimated from fixed seeds that no run uses,
+/// independently of the file's seeds.</remarks>
 internal static class OrderingStrata
 {
     private const int MaxSchedules = 1_000_000;

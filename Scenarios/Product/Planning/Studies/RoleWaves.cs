@@ -3,8 +3,11 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Divides one role's nodes into the waves of an upgrade study, and estimates the time that a wave needs.</summary>
-/// <remarks>Optional canaries go first. Each wave then brings the upgraded nodes to a cumulative share. If a wave has more nodes than may be offline at once, they restart in batches. A pause, the soak time, follows, and possibly a gate that checks the results.</remarks>
+/// <summary>Divides one role's nodes into the waves of an upgrade study, and estimates the time that a wave
+/// needs.</summary>
+/// <remarks>Optional canaries go first. Each wave then brings the upgraded nodes to a cumulative share. If a wave has
+/// more nodes than may be offline at once, they restart in batches. A pause, the soak time, follows, and possibly a
+/// gate that checks the results.</remarks>
 internal sealed class RoleWaves
 {
     private const long Everything = StudyFormat.Everything;
@@ -19,7 +22,8 @@ internal sealed class RoleWaves
     private readonly StudyRollout rollout;
     private readonly long limit, heaviest, total;
 
-    /// <param name="isInWaves">Whether any strategy upgrades the role in waves; otherwise no rollout waits for its nodes to catch up.</param>
+    /// <param name="isInWaves">Whether any strategy upgrades the role in waves; otherwise no rollout waits for its
+    /// nodes to catch up.</param>
     public RoleWaves(Role role, StudyRollout rollout, StudyNetwork network, bool isInWaves)
     {
         this.rollout = rollout;
@@ -60,7 +64,8 @@ internal sealed class RoleWaves
 
     public Role Role { get; }
 
-    /// <summary>Whether the rollout waits until a restarted node has caught up, and not only until it has started.</summary>
+    /// <summary>Whether the rollout waits until a restarted node has caught up, and not only until it has
+    /// started.</summary>
     public bool WaitsForCatchUp { get; }
 
     /// <summary>How many nodes the waves upgrade.</summary>
@@ -100,7 +105,8 @@ internal sealed class RoleWaves
     public RolloutGate? Gate =>
         rollout.Gate == RolloutGate.OwnResult && Role != Role.Execution ? RolloutGate.Shared : rollout.Gate;
 
-    /// <summary>The value of <c>max-offline</c> in millionths, raised if necessary so that this many nodes may be offline together.</summary>
+    /// <summary>The value of <c>max-offline</c> in millionths, raised if necessary so that this many nodes may be
+    /// offline together.</summary>
     public long LimitFor(int nodes)
     {
         Int128 offlineWeight = Int128.Max(limit, (Int128)heaviest * nodes);
@@ -121,7 +127,8 @@ internal sealed class RoleWaves
     public static SimDuration CaughtUp(SimDuration offline, SimDuration replay) =>
         StudySchedule.Seconds(offline + replay + Synchronization);
 
-    /// <summary>The execution time per view, which slows a node's catching up. It counts as zero unless nodes load their state at a start, go one by one, or have a soak time or a comparison of results.</summary>
+    /// <summary>The execution time per view, which slows a node's catching up. It counts as zero unless nodes load
+    /// their state at a start, go one by one, or have a soak time or a comparison of results.</summary>
     private SimDuration BusyPerView(StudyNetwork network)
     {
         bool isExact = rollout.IsOneByOne || rollout.Soak > SimDuration.Zero || rollout.Gate == RolloutGate.OwnResult

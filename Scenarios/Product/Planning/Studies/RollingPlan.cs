@@ -6,14 +6,17 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The recommended rolling upgrade: one execution node restarts, catches up and soaks, and its own result must
 /// match the seal before the next one follows.</summary>
-/// <remarks>Library/Studies/rolling-plan.yaml tests it. <c>RollingPlanTests</c> checks that this study, the template <c>bugs</c>, the manual and the runbook agree with this definition.</remarks>
+/// <remarks>Library/Studies/rolling-plan.yaml tests it. <c>RollingPlanTests</c> checks that this study, the template
+/// <c>bugs</c>, the manual and the runbook agree with this definition.</remarks>
 /// <param name="Soak">How long a node runs after it has caught up.</param>
 internal sealed record RollingPlan(SimDuration Soak)
 {
-    /// <summary>How many chunks a bug should affect during a soak, on average. It then affects at least one with a probability of 98%.</summary>
+    /// <summary>How many chunks a bug should affect during a soak, on average. It then affects at least one with a
+    /// probability of 98%.</summary>
     public const int ExpectedHits = 4;
 
-    /// <summary>The plan that the study tests, with a soak of 5 min. No shorter soak is recommended, as some bugs appear only in a process that has run for a while.</summary>
+    /// <summary>The plan that the study tests, with a soak of 5 min. No shorter soak is recommended, as some bugs
+    /// appear only in a process that has run for a while.</summary>
     public static readonly RollingPlan Tested = new(SimDuration.FromSeconds(300));
 
     private static readonly RolloutGate Gate = RolloutGate.OwnResult;

@@ -6,7 +6,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Varies an input for a sensitivity analysis, if the study's sets differ in it. One value for all would erase
 /// their difference, or not reach them, so each set's value is multiplied by the same factor.</summary>
 /// <param name="sets">The study in each set.</param>
-/// <remarks>The factor is at most that of the input's <see cref="SensitivityRange"/>, whose kind sets further limits, such as 100 % for a share.</remarks>
+/// <remarks>The factor is at most that of the input's <see cref="SensitivityRange"/>, whose kind sets further limits,
+/// such as 100 % for a share.</remarks>
 internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> sets)
 {
     private readonly SensitivityRange range = input.Field.Range!;
@@ -50,7 +51,8 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
         bool IsAtLimit(double allowedFactor) => NameOf(allowedFactor) is "x1";
     }
 
-    /// <summary>A name such as <c>x3</c>. A rate is written as the time between events, so its factor is inverted.</summary>
+    /// <summary>A name such as <c>x3</c>. A rate is written as the time between events, so its factor is
+    /// inverted.</summary>
     private string NameOf(double factor) =>
         FormattableString.Invariant($"x{(range.Kind is RangeKind.Rate ? 1 / factor : factor):0.##}");
 
@@ -97,7 +99,8 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
         };
     }
 
-    /// <summary>Scales the input in the scenario, and in each set that would not inherit the right value. Writing it into every set would override a condition that changes the input.</summary>
+    /// <summary>Scales the input in the scenario, and in each set that would not inherit the right value. Writing it
+    /// into every set would override a condition that changes the input.</summary>
     private WrittenScenario Scaled(WrittenScenario text, double factor)
     {
         string key = StudyFormat.Key.Key;

@@ -8,7 +8,10 @@ using FlowSim.Specs;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Estimates the share of execution nodes that diverge under <c>hcu</c>, from operator schedules.</summary>
-/// <remarks>A schedule is the restarts, restores, joins and upgrades that a seed gives the nodes. If a node starts the new image on a state from before the activation, it executes every block from that state to the activation height under the new rules, and diverges if any of their chunks is affected. Schedules are sampled; the divergence probability per schedule is computed analytically.</remarks>
+/// <remarks>A schedule is the restarts, restores, joins and upgrades that a seed gives the nodes. If a node starts the
+/// new image on a state from before the activation, it executes every block from that state to the activation height
+/// under the new rules, and diverges if any of their chunks is affected. Schedules are sampled; the divergence
+/// probability per schedule is computed analytically.</remarks>
 internal sealed class ScheduleEstimator
 {
     private const int BatchSize = 4_096;

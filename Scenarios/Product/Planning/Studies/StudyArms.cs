@@ -10,7 +10,9 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed record PlannedArm(StudyVariant Variant, StrategySetup Strategy, StudyArm Arm);
 
 /// <summary>Enumerates and names the arms of an upgrade study.</summary>
-/// <remarks>The study expands to a scenario in which each arm is a set, named <c>SET+STRATEGY+CELL</c> without the parts that do not vary. A cell is one combination of a sweep's levels. Users refer to an arm by its label, which differs from that name only in a grid.</remarks>
+/// <remarks>The study expands to a scenario in which each arm is a set, named <c>SET+STRATEGY+CELL</c> without the
+/// parts that do not vary. A cell is one combination of a sweep's levels. Users refer to an arm by its label, which
+/// differs from that name only in a grid.</remarks>
 internal static class StudyArms
 {
     /// <summary>
@@ -92,7 +94,8 @@ internal static class StudyArms
 
     private static string CellOf(WrittenSet set) => SweepFormat.NameOf(set.Levels);
 
-    /// <summary>An arm named as its cell in the grid: the strategy, "all" nodes, and the share of chunks that the images' rules change.</summary>
+    /// <summary>An arm named as its cell in the grid: the strategy, "all" nodes, and the share of chunks that the
+    /// images' rules change.</summary>
     private static StudyArm Cell(WrittenStudy study, StudyNetwork network, StrategySetup strategy)
     {
         bool hasRules = study.ShipsRules || network.Outdated.Count > 0;

@@ -5,8 +5,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Adds an upgrade study's bug to its plan, and derives the limits that the bug sets on time compression.</summary>
-/// <remarks>A bug may depend on whether a process is cold, that is, within its first blocks after a start. That number of blocks is the bug's memory.</remarks>
+/// <summary>Adds an upgrade study's bug to its plan, and derives the limits that the bug sets on time
+/// compression.</summary>
+/// <remarks>A bug may depend on whether a process is cold, that is, within its first blocks after a start. That number
+/// of blocks is the bug's memory.</remarks>
 internal static class StudyBugs
 {
     /// <summary>How many times as long as a bug's memory the time between process starts must stay. Compression
@@ -38,7 +40,8 @@ internal static class StudyBugs
         return faulty with { Old = faulty.Old.With("bugs", faulty.New.Find("bugs")) };
     }
 
-    /// <summary>The largest compression factors that preserve a bug's rates. Each has the reason in two parts, for the sentence "Subject must stay Predicate".</summary>
+    /// <summary>The largest compression factors that preserve a bug's rates. Each has the reason in two parts, for the
+    /// sentence "Subject must stay Predicate".</summary>
     public static IEnumerable<(long Factor, string Subject, string Predicate)> Limits(StudyVariant variant)
     {
         if (variant.Study.Change.Bug is not { ChunksAffected: > 0, Conditions.Spec: { } conditions } bug) yield break;
@@ -61,7 +64,8 @@ internal static class StudyBugs
 
     private static string Share(StudyBug bug) => Scalars.Percent.TextOf(bug.ChunksAffected);
 
-    /// <summary>The real intervals that must stay long compared with a bug's memory; null for those that the study lacks.</summary>
+    /// <summary>The real intervals that must stay long compared with a bug's memory; null for those that the study
+    /// lacks.</summary>
     private static (string Name, SimDuration? Length)[] Intervals(StudyVariant variant)
     {
         (_, WrittenStudy study, StudyNetwork network) = variant;

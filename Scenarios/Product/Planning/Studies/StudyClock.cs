@@ -9,7 +9,13 @@ using static System.FormattableString;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Chooses the factor by which an upgrade study compresses operator time, and applies it.</summary>
-/// <remarks>Divergence depends on the order of operator events and the affected chunks between them. Dividing all operator times by k, with each chunk representing k chunks, preserves both. Protocol times do not shrink and so weigh k times more; k is limited to keep them short relative to every compressed interval. Downtimes shrink too, preserving the fraction of nodes offline at once, but not below a floor, the study's defaults. All arms use the smallest factor that any of them allows. A long time offline, or an old backup, also calls for compression. A short time offline does not prevent it. The constructor chooses k, <see cref="Compressed"/> applies it to a study, and the other members convert between real and simulated time or explain the choice.</remarks>
+/// <remarks>Divergence depends on the order of operator events and the affected chunks between them. Dividing all
+/// operator times by k, with each chunk representing k chunks, preserves both. Protocol times do not shrink and so
+/// weigh k times more; k is limited to keep them short relative to every compressed interval. Downtimes shrink too,
+/// preserving the fraction of nodes offline at once, but not below a floor, the study's defaults. All arms use the
+/// smallest factor that any of them allows. A long time offline, or an old backup, also calls for compression. A short
+/// time offline does not prevent it. The constructor chooses k, <see cref="Compressed"/> applies it to a study, and the
+/// other members convert between real and simulated time or explain the choice.</remarks>
 internal sealed class StudyClock
 {
     /// <summary>After compression, each interval, such as a wave, must last this many times the slowest of divergence
@@ -85,7 +91,9 @@ internal sealed class StudyClock
     /// too short for the factor that the outages or backups need.</summary>
     public bool KeepsRollout { get; }
 
-    /// <summary>The real length of the longest rollout if it is long enough to compress; otherwise null, as for runs stored by release 0.2.0. The schedule then uses fractions of this length, so its real times are the same at every allowed factor.</summary>
+    /// <summary>The real length of the longest rollout if it is long enough to compress; otherwise null, as for runs
+    /// stored by release 0.2.0. The schedule then uses fractions of this length, so its real times are the same at
+    /// every allowed factor.</summary>
     public SimDuration? CompressibleRollout => !OldPlanning.HasFirstStudies && !KeepsRollout
         && rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
 

@@ -12,7 +12,8 @@ internal sealed record StudyDefault(string Path, string InStudy, string Otherwis
     /// <summary>The key under <c>upgrade-study</c> that sets it; null if there is no such key.</summary>
     public string? StudyPath { get; init; }
 
-    /// <summary>Whether the study's default shortens a wait for epochs or operators. Only those are listed in a plan.</summary>
+    /// <summary>Whether the study's default shortens a wait for epochs or operators. Only those are listed in a
+    /// plan.</summary>
     public bool IsWaiting { get; init; } = true;
 }
 
@@ -39,7 +40,8 @@ internal static class StudyDefaults
         new("may-halt", "true without 'expect'", "false") { IsWaiting = false },
     ];
 
-    /// <summary>One sentence that lists the waits that the study shortens and the file does not set, as in "safety-threshold 20 (1000)"; empty if there are none.</summary>
+    /// <summary>One sentence that lists the waits that the study shortens and the file does not set, as in
+    /// "safety-threshold 20 (1000)"; empty if there are none.</summary>
     /// <param name="expanded">The scenario that the study expands to.</param>
     public static IEnumerable<string> Changed(WrittenScenario text, Profile profile, YamlMapping expanded)
     {
@@ -66,7 +68,8 @@ internal static class StudyDefaults
     private static bool IsWritten(WrittenScenario text, string path) => KeyPath.Values(text.Source!, path).Any()
         || text.Sets.All(set => KeyPath.Values(set.Sections, path).Any());
 
-    /// <summary>The last part of the key's path, except that <c>views</c> keeps its section, as in <c>epoch.views</c>.</summary>
+    /// <summary>The last part of the key's path, except that <c>views</c> keeps its section, as in
+    /// <c>epoch.views</c>.</summary>
     private static string NameOf(StudyDefault studyDefault) =>
         studyDefault.Path.Split('.') is [.., var section, "views"]
             ? $"{section}.views" : studyDefault.Path.Split('.')[^1];

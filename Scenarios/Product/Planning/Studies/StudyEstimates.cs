@@ -7,7 +7,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Caches the divergence estimates that <see cref="ScheduleEstimator"/> computes without runs, for each arm (a strategy under one set) of an upgrade study, and how much each of the study's inputs changes them.</summary>
+/// <summary>Caches the divergence estimates that <see cref="ScheduleEstimator"/> computes without runs, for each arm (a
+/// strategy under one set) of an upgrade study, and how much each of the study's inputs changes them.</summary>
 internal sealed class StudyEstimates
 {
     /// <summary>

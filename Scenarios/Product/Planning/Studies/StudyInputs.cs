@@ -6,7 +6,9 @@ using static FlowSim.Scenarios.Reading.Yaml;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Generates a lower and a higher value of each upgrade study input, for sensitivity analysis.</summary>
-/// <remarks>Rates, fractions and ages are unmeasured and vary tenfold; operator delays vary threefold. Each input becomes an <see cref="Assumption"/>, whose alternatives (<c>Instead</c>) are those values. Unlike variants under <c>assumed</c>, each value gets its own study timeline, so the base case's runs are unchanged.</remarks>
+/// <remarks>Rates, fractions and ages are unmeasured and vary tenfold; operator delays vary threefold. Each input
+/// becomes an <see cref="Assumption"/>, whose alternatives (<c>Instead</c>) are those values. Unlike variants under
+/// <c>assumed</c>, each value gets its own study timeline, so the base case's runs are unchanged.</remarks>
 internal sealed class StudyInputs
 {
     /// <summary>The longest time before activation at which a study may put the new image on disk.</summary>
@@ -78,7 +80,8 @@ internal sealed class StudyInputs
                 continue;
             IEnumerable<Level>? levels = Levels(input, range.Kind, range.Factor);
             Assumption common = CreateAssumption(range.Name, range.Label, input.Path, levels ?? []);
-            // If the sets differ in the input, each one's value is scaled instead. The common values stay selectable by name.
+            // If the sets differ in the input, each one's value is scaled instead. The common values stay selectable by
+            // name.
             ScaledInput perSet = new(input, sets);
             ModelVariant[]? scaled = perSet.IsNeeded(study) ? [.. perSet.Variants(common.Instead)] : null;
             if (levels is null && scaled is null or []) continue;

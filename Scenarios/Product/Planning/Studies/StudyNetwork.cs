@@ -7,8 +7,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The network of an upgrade study in one parameter set: its nodes, which of them join later, upgrade early or stay outdated, its <c>pipeline</c> section, and the times that the schedule must allow for restarts.</summary>
-/// <remarks>It reads the profile and the scenario's overrides itself, as the study is not yet an ordinary scenario. The times are the worst over all conditions and both images.</remarks>
+/// <summary>The network of an upgrade study in one parameter set: its nodes, which of them join later, upgrade early or
+/// stay outdated, its <c>pipeline</c> section, and the times that the schedule must allow for restarts.</summary>
+/// <remarks>It reads the profile and the scenario's overrides itself, as the study is not yet an ordinary scenario. The
+/// times are the worst over all conditions and both images.</remarks>
 internal sealed class StudyNetwork
 {
     /// <summary>The intended collection cluster size: four nodes keep a quorum while one restarts.</summary>
@@ -109,7 +111,8 @@ internal sealed class StudyNetwork
     /// <summary>The time that the plan allows for an execution node to load its state.</summary>
     public SimDuration LoadState { get; }
 
-    /// <summary>The time that the plan allows for loading the state after a restore, when a ledger service must load it too.</summary>
+    /// <summary>The time that the plan allows for loading the state after a restore, when a ledger service must load it
+    /// too.</summary>
     public SimDuration LoadRestored => SimDuration.Max(LoadState, serviceLoad.Times(1, Factor));
 
     /// <summary>Whether some execution nodes have no ledger service, and so load their state at every start.</summary>
@@ -202,7 +205,8 @@ internal sealed class StudyNetwork
         return Layers.Read(PipelineFormat.Section, text.At, lower, set.Pipeline, lists.Find(key));
     }
 
-    /// <summary>Every combination of an execution node's settings and an image's processing times, under a condition. The first has the default settings and the old image.</summary>
+    /// <summary>Every combination of an execution node's settings and an image's processing times, under a condition.
+    /// The first has the default settings and the old image.</summary>
     private (PipelineSpec Spec, ProcessingSpec)[] CostsIn(ModelVariant? condition, WrittenSet set, WrittenStudy study)
     {
         string costs = ModelFormat.Processing.Key;

@@ -8,7 +8,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Warnings about upgrade study settings that bias its results, or do less than they seem to.</summary>
 internal static class StudyNotes
 {
-    /// <summary>The notes on a study, each once. The variants are the study in each parameter set; they share one clock and period, so the first stands for all there.</summary>
+    /// <summary>The notes on a study, each once. The variants are the study in each parameter set; they share one clock
+    /// and period, so the first stands for all there.</summary>
     public static IEnumerable<string> Describe(IReadOnlyList<UncompressedStudy> variants) =>
     [
         .. variants[0].Clock.Notes, .. Once(variants, study => [.. study.Network.Notes, .. study.Waves.Notes]),

@@ -7,7 +7,10 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The rules for the outages of an upgrade study (<c>restarts</c> with <c>for</c>): how their length affects
 /// the compression and the schedule, and how they are described.</summary>
-/// <remarks><c>for</c> is the time offline, and <c>of</c> selects the nodes. <c>Every</c> is the mean time online between outages, or null for a single outage that ends at the activation. Restarts are ordinary if they affect all nodes with the usual downtime. An outage is compressed exactly, without a floor, so that a returning node replays as many affected chunks as it would in real time.</remarks>
+/// <remarks><c>for</c> is the time offline, and <c>of</c> selects the nodes. <c>Every</c> is the mean time online
+/// between outages, or null for a single outage that ends at the activation. Restarts are ordinary if they affect all
+/// nodes with the usual downtime. An outage is compressed exactly, without a floor, so that a returning node replays as
+/// many affected chunks as it would in real time.</remarks>
 internal static class StudyOutages
 {
     /// <summary>A shorter time offline does not lower the compression factor any further.</summary>
@@ -142,7 +145,9 @@ internal static class StudyOutages
                 + $"{RestartFormat.OncePerUpgrade}' under 'restarts'");
     }
 
-    /// <summary>The default primary metrics of a study in which the same execution nodes return once with the new image in every set, after different times offline; otherwise null. Only the risk that they diverge can differ then.</summary>
+    /// <summary>The default primary metrics of a study in which the same execution nodes return once with the new image
+    /// in every set, after different times offline; otherwise null. Only the risk that they diverge can differ
+    /// then.</summary>
     public static IReadOnlyList<string>? RiskMetrics(WrittenStudy[] all)
     {
         if (!all.All(IsExposedOnlyByOneReturn)) return null;
@@ -192,7 +197,8 @@ internal static class StudyOutages
         };
     }
 
-    /// <summary>Says with which image a node returns from an outage; null if <c>returns-with</c> does not decide that.</summary>
+    /// <summary>Says with which image a node returns from an outage; null if <c>returns-with</c> does not decide
+    /// that.</summary>
     public static string? Image(WrittenStudy study)
     {
         if (!study.ChoosesImage) return null;

@@ -2,7 +2,9 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates and describes an upgrade study with a procedure: a user's C# code that upgrades the nodes. Under <c>hcu</c> it starts at the upgrade height (<c>OwnAtHeight</c>); under other strategies it replaces the waves (<c>OwnWaves</c>).</summary>
+/// <summary>Validates and describes an upgrade study with a procedure: a user's C# code that upgrades the nodes. Under
+/// <c>hcu</c> it starts at the upgrade height (<c>OwnAtHeight</c>); under other strategies it replaces the waves
+/// (<c>OwnWaves</c>).</summary>
 internal static class StudyProcedures
 {
     /// <summary>Rejects the keys that would upgrade the procedure's nodes too, or predict what it does.</summary>

@@ -2,13 +2,16 @@ using FlowSim.Analysis.Comparison;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The part of an upgrade study's timeline after the observation window: how long runs continue so that offline nodes return and load their state. StudySchedule.cs has the main timeline, and each of its <c>variants</c> is the study in one parameter set.</summary>
+/// <summary>The part of an upgrade study's timeline after the observation window: how long runs continue so that
+/// offline nodes return and load their state. StudySchedule.cs has the main timeline, and each of its <c>variants</c>
+/// is the study in one parameter set.</summary>
 internal sealed partial class StudySchedule
 {
     /// <summary>The longest time that nodes need to return from their time offline; zero without one.</summary>
     public SimDuration Overtime => variants.Max(StudyOutages.Overtime);
 
-    /// <summary>How long runs wait for the last restarted or restored node to load its state, plus 25 % to catch up.</summary>
+    /// <summary>How long runs wait for the last restarted or restored node to load its state, plus 25 % to catch
+    /// up.</summary>
     public SimDuration Reloading => Seconds(variants.Max(ExtraLoadTime).Times(5, 4));
 
     /// <summary>Whether a random restart makes a node load its state for longer than runs follow a window.</summary>
@@ -29,11 +32,13 @@ internal sealed partial class StudySchedule
     public SimDuration EndAfter(SimDuration until) =>
         Seconds(WithOvertime(until) + Reloading + Pause + TimeOf(LongestMemory) + DivergenceWindow.FollowUp);
 
-    /// <summary>The time to load a restored state. An ordinary load is subtracted, unless random events make one that outlasts the follow-up.</summary>
+    /// <summary>The time to load a restored state. An ordinary load is subtracted, unless random events make one that
+    /// outlasts the follow-up.</summary>
     private static SimDuration ExtraLoadTime(StudyVariant variant) =>
         variant.Network.LoadRestored - (LoadsAtRandom(variant) ? SimDuration.Zero : variant.Network.LoadState);
 
-    /// <summary>Whether random restarts or restores make a node load its state for longer than the follow-up, the fixed time for which runs continue after the window. Old releases did not wait for that.</summary>
+    /// <summary>Whether random restarts or restores make a node load its state for longer than the follow-up, the fixed
+    /// time for which runs continue after the window. Old releases did not wait for that.</summary>
     private static bool LoadsAtRandom(StudyVariant variant) => !OldPlanning.EndsWhileLoading
         && variant.Network.LoadState > DivergenceWindow.FollowUp
         && (variant.Study.RestartsEvery is not null || variant.Study.Restores is not null);

@@ -3,8 +3,12 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Plans the lead: the part of an upgrade study's timeline before the first wave. StudySchedule.cs has the rest.</summary>
-/// <remarks>The lead gives backups time to age and images time to be staged, and holds the first epoch transition if the study needs one. A rollout crosses a switchover if the epoch ends halfway through it; otherwise the epoch ends before the waves. The lead starts as the shortest or a proportional one, and joiners and outages then lengthen it.</remarks>
+/// <summary>Plans the lead: the part of an upgrade study's timeline before the first wave. StudySchedule.cs has the
+/// rest.</summary>
+/// <remarks>The lead gives backups time to age and images time to be staged, and holds the first epoch transition if
+/// the study needs one. A rollout crosses a switchover if the epoch ends halfway through it; otherwise the epoch ends
+/// before the waves. The lead starts as the shortest or a proportional one, and joiners and outages then lengthen
+/// it.</remarks>
 internal sealed partial class StudySchedule
 {
     /// <summary>The real time for backups to age, so that the first node with the new image can restore the oldest.
@@ -121,7 +125,8 @@ internal sealed partial class StudySchedule
     /// <summary>The schedule before the first wave.</summary>
     /// <param name="FirstSetup">When the setup phase of epoch 0 begins.</param>
     /// <param name="EarlierEpoch">Views of epoch 0 if it ends before the waves; 0 without a switchover.</param>
-    /// <param name="CrossedEpoch">Views of epoch 0 if it ends during the longest rollout's waves; 0 if not planned.</param>
+    /// <param name="CrossedEpoch">Views of epoch 0 if it ends during the longest rollout's waves; 0 if not
+    /// planned.</param>
     /// <param name="Until">When the first node of any arm may be upgraded.</param>
     private sealed record Lead(SimDuration FirstSetup, long EarlierEpoch, long CrossedEpoch, SimDuration Until);
 }

@@ -4,8 +4,11 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates, plans and describes the <c>spork</c> strategy of an upgrade study. A spork stops all nodes and restarts the network from a new root snapshot.</summary>
-/// <remarks>The network is stopped while the snapshot is prepared. The runs of all strategies, and their observation window, last longer by that pause, but gain no observed blocks and no random restarts or restores. So every strategy is judged on as much running time as in a study without a spork, and gets the same client load.</remarks>
+/// <summary>Validates, plans and describes the <c>spork</c> strategy of an upgrade study. A spork stops all nodes and
+/// restarts the network from a new root snapshot.</summary>
+/// <remarks>The network is stopped while the snapshot is prepared. The runs of all strategies, and their observation
+/// window, last longer by that pause, but gain no observed blocks and no random restarts or restores. So every strategy
+/// is judged on as much running time as in a study without a spork, and gets the same client load.</remarks>
 internal static class StudySporks
 {
     /// <summary>Rejects the keys that cannot apply to a spork.</summary>
@@ -38,7 +41,8 @@ internal static class StudySporks
     public static SimDuration Pause(WrittenStudy study, StudyClock clock) =>
         study.HasSpork ? clock.Simulated(study.SporkPreparation) : SimDuration.Zero;
 
-    /// <summary>Replaces the rollouts, which a spork does not allow, with operator actions that put the image on disk. Such one-off actions are listed under <c>mistakes</c>.</summary>
+    /// <summary>Replaces the rollouts, which a spork does not allow, with operator actions that put the image on disk.
+    /// Such one-off actions are listed under <c>mistakes</c>.</summary>
     public static UpgradePlan WithStaging(UpgradePlan plan)
     {
         IEnumerable<YamlMapping> actions = plan.Rollouts.Select(staging => Yaml.Mapping(("act", ActFormat.Stage),

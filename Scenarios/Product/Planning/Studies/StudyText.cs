@@ -25,7 +25,8 @@ internal static class StudyText
         _ => Span(time),
     };
 
-    /// <summary>Describes a drain, in which execution nodes wait for the verification nodes to upgrade, and its mishaps.</summary>
+    /// <summary>Describes a drain, in which execution nodes wait for the verification nodes to upgrade, and its
+    /// mishaps.</summary>
     public static string Format(Drain drain) =>
         $"verification nodes restart within {Interval(drain.Window)} of the last old block's seal, and then execution "
         + $"nodes upgrade{string.Concat(Hazards(drain).Select(hazard => $"; {hazard}"))}";
@@ -46,7 +47,8 @@ internal static class StudyText
         return all.Where(hazard => hazard.Count > 0).Select(entry => Words.Count(entry.Count, entry.One, entry.Many));
     }
 
-    /// <summary>The mean time between a node's restarts if all nodes restart with the usual downtime; otherwise null.</summary>
+    /// <summary>The mean time between a node's restarts if all nodes restart with the usual downtime; otherwise
+    /// null.</summary>
     public static SimDuration? OrdinaryRestarts(WrittenStudy study) =>
         study.Restarts is { IsOrdinary: true, Every: var every } ? every : null;
 

@@ -8,7 +8,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <remarks>Each wave gets a time slot of equal length, within which its nodes are back online, and then its soak time.
 /// Roles are independent, so a strategy that skips a role changes no other node's wave or time. Canaries get an extra
 /// slot before the waves; this changes no wave's nodes or time.
-/// <c>rollout.Due</c> has one entry per wave: the cumulative share of each role that is upgraded after it. The key <c>over</c> sets the time for all slots.
+/// <c>rollout.Due</c> has one entry per wave: the cumulative share of each role that is upgraded after it. The key
+/// <c>over</c> sets the time for all slots.
 /// <para>Execution nodes that go one by one have no slots: each follows the one before. They set the rollout's length,
 /// with the verification nodes if those come first or last, and the other roles' slots divide it.</para></remarks>
 internal sealed class StudyWaves

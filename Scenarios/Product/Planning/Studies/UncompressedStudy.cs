@@ -21,7 +21,9 @@ internal sealed record UncompressedStudy(StudyVariant Variant, StudySchedule Sim
 
     public SimDuration WavesFrom => StudySchedule.Seconds(Clock.Real(Simulated.TimesOf(Variant).WavesFrom));
 
-    /// <summary>The real time that the simulated waves stand for. It is longer than written if compression left the rollout at its default length, or if nodes go one by one, as their restarts shrink less than other times.</summary>
+    /// <summary>The real time that the simulated waves stand for. It is longer than written if compression left the
+    /// rollout at its default length, or if nodes go one by one, as their restarts shrink less than other
+    /// times.</summary>
     public SimDuration WavesLength =>
         Clock.KeepsRollout || Waves.OneByOne is not null ? Clock.Real(Variant.Waves.Length) : Waves.Length;
 

@@ -6,7 +6,9 @@ using static FlowSim.Scenarios.Planning.StudyText;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Describes an upgrade study's rollout in sentences, in real time. Waves either get time slots of equal length, or upgrade the execution nodes one by one. The soak time is the pause after a wave, and canaries are nodes that upgrade before the first one.</summary>
+/// <summary>Describes an upgrade study's rollout in sentences, in real time. Waves either get time slots of equal
+/// length, or upgrade the execution nodes one by one. The soak time is the pause after a wave, and canaries are nodes
+/// that upgrade before the first one.</summary>
 internal static class WaveText
 {
     /// <summary>The sentences on the waves and their times.</summary>

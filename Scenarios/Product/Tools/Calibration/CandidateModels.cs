@@ -11,8 +11,12 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Simulates the candidate models among which <c>flowsim fit</c> chooses. Each differs from a base model in one thing: an alternative to one of the profile's assumptions, or another level of an unknown flag or gain.</summary>
-/// <remarks>Alternatives run as model variants of one scenario, and levels as the sets of a second. Only consensus nodes are simulated, as no other role affects block intervals. The profile and the scenarios are written to files, so that users can inspect and run them.</remarks>
+/// <summary>Simulates the candidate models among which <c>flowsim fit</c> chooses. Each differs from a base model in
+/// one thing: an alternative to one of the profile's assumptions, or another level of an unknown flag or
+/// gain.</summary>
+/// <remarks>Alternatives run as model variants of one scenario, and levels as the sets of a second. Only consensus
+/// nodes are simulated, as no other role affects block intervals. The profile and the scenarios are written to files,
+/// so that users can inspect and run them.</remarks>
 /// <param name="measured">What the data show without simulation.</param>
 /// <param name="seeds">Runs of each model.</param>
 /// <param name="options">Run options; their file is the generated scenario.</param>
@@ -252,7 +256,8 @@ internal sealed class CandidateModels(
 /// <summary>An uncertain assumption, with a candidate model for each alternative.</summary>
 /// <param name="Because">Why it is uncertain.</param>
 /// <param name="Choices">The assumption itself, then its alternatives.</param>
-/// <param name="Held">The index of the choice in the base model, which is held fixed while other assumptions vary.</param>
+/// <param name="Held">The index of the choice in the base model, which is held fixed while other assumptions
+/// vary.</param>
 /// <param name="Cost">The only processing time in which the choices differ; otherwise null.</param>
 internal sealed record UncertainAssumption(
     string Name, string Because, IReadOnlyList<Candidate> Choices, int Held, UncertainProcessingTime? Cost)

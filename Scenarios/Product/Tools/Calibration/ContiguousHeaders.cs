@@ -2,7 +2,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>The longest stretch of a real chain's block headers with consecutive heights, which <c>flowsim relive</c> simulates.</summary>
+/// <summary>The longest stretch of a real chain's block headers with consecutive heights, which <c>flowsim relive</c>
+/// simulates.</summary>
 /// <remarks>Missing headers are a gap in the data, not a stall: a stalled chain skips no height.</remarks>
 /// <param name="OfSeconds">The time spanned by all headers, including those outside the stretch.</param>
 /// <param name="Note">Tells the user what was left out; null if nothing was.</param>

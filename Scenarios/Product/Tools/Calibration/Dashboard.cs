@@ -4,8 +4,11 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Estimates the main chain's view rate and the means of its controller gauges from a network's Prometheus series. It leaves out collection clusters, and nodes that are stuck or catching up.</summary>
-/// <remarks>The constructor filters the series, and takes the rate from each node's current view, or else its finalized height. <see cref="Figures"/> then averages cruise control's target duration and publication delay. Everything that is left out is recorded, with its reason, for the user.</remarks>
+/// <summary>Estimates the main chain's view rate and the means of its controller gauges from a network's Prometheus
+/// series. It leaves out collection clusters, and nodes that are stuck or catching up.</summary>
+/// <remarks>The constructor filters the series, and takes the rate from each node's current view, or else its finalized
+/// height. <see cref="Figures"/> then averages cruise control's target duration and publication delay. Everything that
+/// is left out is recorded, with its reason, for the user.</remarks>
 internal sealed class Dashboard
 {
     /// <summary>
@@ -142,7 +145,8 @@ internal sealed class Dashboard
         }
     }
 
-    /// <summary>The rate at which a view or height gauge advances on most nodes; null if it advances on none, or its rate changed.</summary>
+    /// <summary>The rate at which a view or height gauge advances on most nodes; null if it advances on none, or its
+    /// rate changed.</summary>
     private ChainSpeed? EstimateSpeed(string name)
     {
         List<ProgressGauge> advancing = [];

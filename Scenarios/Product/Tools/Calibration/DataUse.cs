@@ -35,7 +35,8 @@ internal sealed record IgnoredData(IgnoredAs Reason, string Text, int Count)
         Count == 1 ? Text : FormattableString.Invariant($"{Text} (and {Count - 1:N0} more like it)");
 }
 
-/// <summary>Records which parts of the measurements from a real network <c>fit</c> or <c>relive</c> used or ignored, and lists them for the user.</summary>
+/// <summary>Records which parts of the measurements from a real network <c>fit</c> or <c>relive</c> used or ignored,
+/// and lists them for the user.</summary>
 internal sealed class DataUse
 {
     private const int MaxShown = 20;
@@ -74,7 +75,8 @@ internal sealed class DataUse
         Write(output, "Ignored", [.. ignored.Select(data => data.ToString())]);
     }
 
-    /// <summary>Input text on one line, with single spaces for control characters, and cut off after 80 characters.</summary>
+    /// <summary>Input text on one line, with single spaces for control characters, and cut off after 80
+    /// characters.</summary>
     public static string Excerpt(string text)
     {
         const int Longest = 80;

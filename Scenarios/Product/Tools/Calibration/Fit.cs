@@ -1,6 +1,8 @@
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Tests each assumption of a profile by comparing a real network's measurements with simulated candidate models. It whitens the statistics, fits a <see cref="Mixture"/> of the models by least squares, and refits with each choice imposed.</summary>
+/// <summary>Tests each assumption of a profile by comparing a real network's measurements with simulated candidate
+/// models. It whitens the statistics, fits a <see cref="Mixture"/> of the models by least squares, and refits with each
+/// choice imposed.</summary>
 /// <remarks>
 /// A choice (one possible value of an assumption) is rejected if every model with it fits much worse than the best
 /// model. So nothing is claimed that another assumption, flag or gain could explain equally well. If even the best

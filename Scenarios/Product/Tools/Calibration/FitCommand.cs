@@ -7,7 +7,8 @@ using FlowSim.Scenarios.Running;
 namespace FlowSim.Scenarios.Calibration;
 
 /// <summary>The <c>fit</c> command: tests a profile's assumptions against measurements of a real network.</summary>
-/// <remarks>It reads the data, simulates a candidate model for each alternative, and tests them (<see cref="Fit"/>). It then builds a profile from the result, checks by simulation that this reproduces the data, and writes it.</remarks>
+/// <remarks>It reads the data, simulates a candidate model for each alternative, and tests them (<see cref="Fit"/>). It
+/// then builds a profile from the result, checks by simulation that this reproduces the data, and writes it.</remarks>
 /// <param name="files">The data files.</param>
 /// <param name="profile">The initial profile.</param>
 /// <param name="seeds">Runs of each candidate model.</param>

@@ -2,7 +2,8 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>What <c>flowsim fit</c> found when it compared a real network's data with a profile. The terminal, the HTML report and the fitted profile's comments render it.</summary>
+/// <summary>What <c>flowsim fit</c> found when it compared a real network's data with a profile. The terminal, the HTML
+/// report and the fitted profile's comments render it.</summary>
 /// <param name="Data">The input, with what was used and ignored.</param>
 /// <param name="Known">What the data show without simulation.</param>
 internal sealed record FitResult(MeasuredData Data, KnownNetwork Known)

@@ -4,7 +4,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Words the result of <c>flowsim fit</c>, which tests a profile's assumptions against a real network's data, for the terminal and the HTML report.</summary>
+/// <summary>Words the result of <c>flowsim fit</c>, which tests a profile's assumptions against a real network's data,
+/// for the terminal and the HTML report.</summary>
 internal static class FitText
 {
     private static readonly (AssumptionVerdict Verdict, string Heading)[] Headings =

@@ -6,7 +6,9 @@ using static FlowSim.Scenarios.Calibration.YamlEdit;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>The profile that <c>fit</c> writes: the one it started from, with the measured view time and node count, and with the best-fitting alternative for each assumption that the data contradict. Only the alternatives that remain possible stay under <c>assumed</c>.</summary>
+/// <summary>The profile that <c>fit</c> writes: the one it started from, with the measured view time and node count,
+/// and with the best-fitting alternative for each assumption that the data contradict. Only the alternatives that
+/// remain possible stay under <c>assumed</c>.</summary>
 /// <param name="original">The profile that the fit started from.</param>
 /// <param name="path">Where the new one is written.</param>
 /// <param name="source">The names of the data files.</param>

@@ -110,7 +110,8 @@ internal static class Moment
     /// <summary>Matches decimals after the seventh, which .NET's dates cannot hold.</summary>
     private static readonly Regex ExcessDecimals = new(@"(\.\d{7})\d+");
 
-    /// <summary>Matches a text up to a decimal comma, if it has no point and its last digits follow the comma.</summary>
+    /// <summary>Matches a text up to a decimal comma, if it has no point and its last digits follow the
+    /// comma.</summary>
     private static readonly Regex DecimalComma = new(@"^([^.,]*\d),(?=\d+\D*$)");
 
     /// <summary>

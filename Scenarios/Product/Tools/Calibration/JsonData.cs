@@ -4,7 +4,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Streams a file of concatenated JSON responses from a network's APIs, which may have error pages and truncated responses between them. It skips to the next object or array, passes on its tokens, and reports each stretch of skipped text once.</summary>
+/// <summary>Streams a file of concatenated JSON responses from a network's APIs, which may have error pages and
+/// truncated responses between them. It skips to the next object or array, passes on its tokens, and reports each
+/// stretch of skipped text once.</summary>
 /// <param name="records">Receives the tokens of well-formed JSON.</param>
 /// <param name="use">Records text that is not JSON.</param>
 internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)

@@ -4,7 +4,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Calibration;
 
 /// <summary>Picks block headers, Prometheus series and error responses out of JSON tokens, at any depth.</summary>
-/// <remarks>A stack of frames holds the known keys of each open object. When an object closes, those decide what it was: a header has a height and a time, and a series is <c>{ "metric": { LABELS }, "values": [[TIME, "VALUE"], …] }</c>, or has a single <c>value</c>.</remarks>
+/// <remarks>A stack of frames holds the known keys of each open object. When an object closes, those decide what it
+/// was: a header has a height and a time, and a series is <c>{ "metric": { LABELS }, "values": [[TIME, "VALUE"], …]
+/// }</c>, or has a single <c>value</c>.</remarks>
 /// <param name="use">Records the error responses.</param>
 internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples metrics, DataUse use)
 {

@@ -100,7 +100,8 @@ internal sealed class LeaderClocks
         return tooSoon >= MinBlocks && tooSoon >= MinShare * after.Length;
     }
 
-    /// <summary>The smaller of two estimates: by how much the long intervals before a leader's blocks fall short of the usual ones, and by how much the intervals after them exceed those.</summary>
+    /// <summary>The smaller of two estimates: by how much the long intervals before a leader's blocks fall short of the
+    /// usual ones, and by how much the intervals after them exceed those.</summary>
     private static double EstimateLag(double[] before, double[] after, double upperQuartile)
     {
         const int MinBlocks = 8;

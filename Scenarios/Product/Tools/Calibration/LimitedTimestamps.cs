@@ -8,7 +8,8 @@ internal static class LimitedTimestamps
     /// <summary>Timestamps have milliseconds, and a file's format may round them.</summary>
     private const double Rounding = 0.0015;
 
-    /// <summary>Corrects each block whose timestamp was limited in that way: it is dated one median interval before the next block, working backwards, but never earlier than written.</summary>
+    /// <summary>Corrects each block whose timestamp was limited in that way: it is dated one median interval before the
+    /// next block, working backwards, but never earlier than written.</summary>
     /// <param name="written">Blocks by height.</param>
     public static Header[] Restored(Header[] written)
     {

@@ -2,7 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Reads the Prometheus text format and OpenMetrics. A sample is a line such as <c>name{label="value"} 42 1767225600</c>: the selector of its series, a value, and an optional timestamp.</summary>
+/// <summary>Reads the Prometheus text format and OpenMetrics. A sample is a line such as <c>name{label="value"} 42
+/// 1767225600</c>: the selector of its series, a value, and an optional timestamp.</summary>
 internal static class MetricText
 {
     private const string Name = "[a-zA-Z_:][a-zA-Z0-9_:]*";

@@ -27,7 +27,8 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IObservation
     public Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate baseModel)
     {
         int shortLength = Math.Min(windowLength, CovarianceWindow);
-        // Both the measured and the simulated means come from a finite number of windows. The covariance of the short windows is then scaled to the full length.
+        // Both the measured and the simulated means come from a finite number of windows. The covariance of the short
+        // windows is then scaled to the full length.
         double varianceFactor =
             1.0 / (times.Count / windowLength) + 1.0 / ComputeWindows(baseModel, windowLength).Length;
         return new Covariance([.. choices.Select(choice => ComputeWindows(choice, shortLength))],

@@ -1,7 +1,11 @@
 namespace FlowSim.Scenarios.Calibration;
 
 /// <summary>Infers from block headers which consensus nodes were offline, and when.</summary>
-/// <remarks>Each view's leader is drawn independently. An offline node misses its turns as leader and proposes no block. The inference finds the stalls and the missed turns, and each leader's long silences. It then greedily takes the silence that best explains the missed turns as an outage, until none is significant. Over a few minutes other nodes also propose no block by chance, so the remaining bursts of missed turns become outages of unidentified nodes.</remarks>
+/// <remarks>Each view's leader is drawn independently. An offline node misses its turns as leader and proposes no
+/// block. The inference finds the stalls and the missed turns, and each leader's long silences. It then greedily takes
+/// the silence that best explains the missed turns as an outage, until none is significant. Over a few minutes other
+/// nodes also propose no block by chance, so the remaining bursts of missed turns become outages of unidentified
+/// nodes.</remarks>
 internal sealed class OfflineInference
 {
     /// <summary>A view that takes this many median block intervals counts as a stall.</summary>
@@ -47,7 +51,8 @@ internal sealed class OfflineInference
             }
             else if (lost > 0)
             {
-                // An offline leader also orphans the previous block, whose votes were sent to it. So one of several lost views is no missed turn.
+                // An offline leader also orphans the previous block, whose votes were sent to it. So one of several
+                // lost views is no missed turn.
                 for (ulong turn = 1; turn < Math.Max(2, lost); turn++)
                     missed.Add(new MissedTurn(from.View.Value + turn, from.Seconds));
             }
@@ -117,7 +122,8 @@ internal sealed class OfflineInference
         Attribute(absence);
     }
 
-    /// <summary>Counts an outage's nodes as offline at the missed turns, and in the silences, that it overlaps.</summary>
+    /// <summary>Counts an outage's nodes as offline at the missed turns, and in the silences, that it
+    /// overlaps.</summary>
     private void Attribute(Absence absence)
     {
         int end = CountTurnsBefore(turn => turn.Seconds <= absence.Until);

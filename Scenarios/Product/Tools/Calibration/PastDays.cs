@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Generates the scenario with which <c>flowsim relive</c> simulates a recorded period of a real network again, with the outages and slow leaders inferred from its block headers.</summary>
+/// <summary>Generates the scenario with which <c>flowsim relive</c> simulates a recorded period of a real network
+/// again, with the outages and slow leaders inferred from its block headers.</summary>
 /// <param name="inference">The inferred leaders and outages.</param>
 /// <param name="profile">The profile, as a scenario refers to it.</param>
 /// <param name="epoch">The profile's epoch plan.</param>
@@ -17,7 +18,8 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference in
     /// <summary>The name of the parameter set with the user's alternative flags.</summary>
     public const string OtherFlags = "other-flags";
 
-    /// <summary>The length of the random outages that stand for the missed leader turns which no inferred outage explains: a minute, as in the Flow profiles.</summary>
+    /// <summary>The length of the random outages that stand for the missed leader turns which no inferred outage
+    /// explains: a minute, as in the Flow profiles.</summary>
     private const double OutageSeconds = 60;
 
     private const string NodesHeader = "id,role,weight,region,operator";

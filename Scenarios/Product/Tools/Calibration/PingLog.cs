@@ -53,7 +53,8 @@ internal sealed class PingLog(DataUse use)
         @"(?<![0-9.])[0-9]{1,3}(\.[0-9]{1,3}){3}(?![-\w]|\.\w)|(?<![\w:])[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,8}",
         RegexOptions.ExplicitCapture);
 
-    /// <summary>Matches a reply without an address: fping's <c>HOST : [</c>, ping's <c>from HOST</c>, or just <c>time=</c>.</summary>
+    /// <summary>Matches a reply without an address: fping's <c>HOST : [</c>, ping's <c>from HOST</c>, or just
+    /// <c>time=</c>.</summary>
     private static readonly Regex NamedHost = new(@"^(?<host>\S+) +: \[|\bfrom (?<host>[^\s:]+)|\btime[=<]",
         RegexOptions.ExplicitCapture);
 

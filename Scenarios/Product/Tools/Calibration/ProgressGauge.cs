@@ -1,6 +1,7 @@
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Estimates from a Prometheus gauge how fast one node's view or finalized height advanced, leaving out restarts, stalls and stale samples.</summary>
+/// <summary>Estimates from a Prometheus gauge how fast one node's view or finalized height advanced, leaving out
+/// restarts, stalls and stale samples.</summary>
 /// <remarks>
 /// flow-go's gauges are 0 from a restart to the first update. Prometheus repeats a node's last sample for five minutes
 /// after the node went offline, and also whenever the query's step is shorter than the scrape interval. So only the

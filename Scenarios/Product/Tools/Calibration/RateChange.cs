@@ -1,6 +1,7 @@
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>A lasting change in how fast a node's view or height gauge advances. Both values are in seconds per view or block.</summary>
+/// <summary>A lasting change in how fast a node's view or height gauge advances. Both values are in seconds per view or
+/// block.</summary>
 internal sealed record RateChange(double Before, double After)
 {
     /// <summary>The fewest samples and seconds over which a rate is averaged, to smooth scrape jitter.</summary>

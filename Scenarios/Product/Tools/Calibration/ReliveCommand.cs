@@ -14,7 +14,8 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>The <c>relive</c> command: simulates a recorded period of a real network again. It infers the outages from the block headers, writes a scenario with them, runs it, and compares the result with the recording.</summary>
+/// <summary>The <c>relive</c> command: simulates a recorded period of a real network again. It infers the outages from
+/// the block headers, writes a scenario with them, runs it, and compares the result with the recording.</summary>
 /// <param name="files">The files with the headers.</param>
 /// <param name="profile">The profile's name, as a scenario in the results folder refers to it, and its file.</param>
 /// <param name="flags">Other flags to try; null for none.</param>

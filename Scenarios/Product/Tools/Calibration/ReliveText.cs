@@ -6,7 +6,9 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Calibration;
 
-/// <summary>Compares a recorded period of a real network with its simulation by <c>flowsim relive</c>, for the terminal and the HTML report. The report has a part each on whether they match, the effect of other flags, the block rate over time, the outages, and what headers cannot show.</summary>
+/// <summary>Compares a recorded period of a real network with its simulation by <c>flowsim relive</c>, for the terminal
+/// and the HTML report. The report has a part each on whether they match, the effect of other flags, the block rate
+/// over time, the outages, and what headers cannot show.</summary>
 /// <param name="blocks">The recorded blocks.</param>
 /// <param name="totalSeconds">The time that all headers span, if some are missing; else null.</param>
 /// <param name="inference">The inferred leaders and outages.</param>
@@ -55,7 +57,8 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
         {
             double rate = blocks.Count / (double)days.Seconds;
             double longest = blocks.Zip(blocks.Skip(1)).Max(step => step.Second.Seconds - step.First.Seconds);
-            // Two standard deviations of the difference between two Poisson counts of missed leader turns, each of which loses two views.
+            // Two standard deviations of the difference between two Poisson counts of missed leader turns, each of
+            // which loses two views.
             double lostViewTolerance = 1000 * 2 * 2 * Math.Sqrt(2 * inference.Missed) / Math.Max(1, inference.Views);
             return
             [

@@ -6,7 +6,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Calibration;
 
 /// <summary>Streams a table of measurements: block headers, round-trip times or Grafana series.</summary>
-/// <remarks>The first row that is recognized as a heading decides which of the three it is, and so how the rows below are read. <see cref="TableText"/> splits the file in blocks of lines, each below a copy of the heading. A few damaged rows are tolerated, as an interrupted download leaves them.</remarks>
+/// <remarks>The first row that is recognized as a heading decides which of the three it is, and so how the rows below
+/// are read. <see cref="TableText"/> splits the file in blocks of lines, each below a copy of the heading. A few
+/// damaged rows are tolerated, as an interrupted download leaves them.</remarks>
 internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples metrics, PingLog pings, DataUse use)
 {
     private const int BlockSize = 16 * 1024;
@@ -24,7 +26,8 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
 
     private static readonly string[] RoundTrip = ["rtt", "rtt ms", "ping", "ping ms", "ms"];
 
-    /// <summary>The names of the columns that identify a ping's network path; one column of each group is used.</summary>
+    /// <summary>The names of the columns that identify a ping's network path; one column of each group is
+    /// used.</summary>
     private static readonly string[][] PathEnds =
     [
         ["source", "src", "from"], ["node", "node id", "instance"],

@@ -8,7 +8,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Comparing;
 
-/// <summary>The analytic part of the <c>sensitivity</c> command. It gives each input of an upgrade study a lower and a higher value. Where possible, it estimates the share of diverged nodes for each arm (a strategy under one set) from the rollout schedule alone, and notes where that reverses a verdict. It lists the other variants for simulation.</summary>
+/// <summary>The analytic part of the <c>sensitivity</c> command. It gives each input of an upgrade study a lower and a
+/// higher value. Where possible, it estimates the share of diverged nodes for each arm (a strategy under one set) from
+/// the rollout schedule alone, and notes where that reverses a verdict. It lists the other variants for
+/// simulation.</summary>
 internal sealed class InputSensitivity
 {
     private readonly Scenario scenario;

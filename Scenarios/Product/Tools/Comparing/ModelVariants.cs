@@ -11,7 +11,9 @@ using static System.StringComparison;
 
 namespace FlowSim.Scenarios.Comparing;
 
-/// <summary>The model variants that <c>sensitivity</c> and <c>robustness</c> simulate. Each gives one of a scenario's assumptions an alternative (<c>Instead</c>), or combines several such changes. The static members are the steps that both commands share.</summary>
+/// <summary>The model variants that <c>sensitivity</c> and <c>robustness</c> simulate. Each gives one of a scenario's
+/// assumptions an alternative (<c>Instead</c>), or combines several such changes. The static members are the steps that
+/// both commands share.</summary>
 internal sealed class ModelVariants
 {
     private readonly List<(string Name, string Assumption, string Instead)> alternatives = [];
@@ -140,7 +142,8 @@ internal sealed class ModelVariants
     /// </summary>
     public IReadOnlyList<string> NotVaried { get; private set; }
 
-    /// <summary>The built-in profile's variants that cannot be planned for this network. <see cref="NotVaried"/> includes them.</summary>
+    /// <summary>The built-in profile's variants that cannot be planned for this network. <see cref="NotVaried"/>
+    /// includes them.</summary>
     internal IReadOnlyList<string> Unfit { get; }
 
     /// <summary>How an upgrade study's inputs are varied; null if they are not.</summary>

@@ -6,8 +6,11 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>Predicts whether the block rate surges after a recovery from epoch fallback mode, and which minimum view duration limits it.</summary>
-/// <remarks>After a recovery, the network may be behind the epoch contract's schedule, so cruise control shortens views to its minimum. Governance can move the schedule, and operators can raise the minimum for a while. Simulations supply the view time that each minimum yields.</remarks>
+/// <summary>Predicts whether the block rate surges after a recovery from epoch fallback mode, and which minimum view
+/// duration limits it.</summary>
+/// <remarks>After a recovery, the network may be behind the epoch contract's schedule, so cruise control shortens views
+/// to its minimum. Governance can move the schedule, and operators can raise the minimum for a while. Simulations
+/// supply the view time that each minimum yields.</remarks>
 internal sealed class BlockRateForecast
 {
     private readonly IReadOnlyDictionary<(string Set, bool IsOneOffline), double> viewSeconds;

@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Runbooks;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>Deadlines for a recovery from epoch fallback mode: the earliest time at which each view can begin, if the nodes keep their flags. Times are in seconds on the network's clock.</summary>
+/// <summary>Deadlines for a recovery from epoch fallback mode: the earliest time at which each view can begin, if the
+/// nodes keep their flags. Times are in seconds on the network's clock.</summary>
 /// <remarks>Offline nodes and a longer minimum view duration only delay views, so they cannot invalidate a deadline.
 /// </remarks>
 internal sealed class Deadlines

@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Runbooks;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>The predicted view rate for two weeks, across a recovery from epoch fallback mode. Times are in seconds on the network's clock.</summary>
+/// <summary>The predicted view rate for two weeks, across a recovery from epoch fallback mode. Times are in seconds on
+/// the network's clock.</summary>
 /// <param name="Fastest">Views per second in the fastest minute.</param>
 /// <param name="Surge">The start of the surge's first minute and the end of its last; null without a surge.</param>
 /// <param name="IsOver">Whether the rate is on target after two weeks.</param>

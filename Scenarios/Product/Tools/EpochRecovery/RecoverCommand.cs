@@ -15,7 +15,9 @@ using FlowSim.Scenarios.Running;
 namespace FlowSim.Scenarios.EpochRecovery;
 
 /// <summary>The <c>recover</c> command: writes a runbook for recovering from epoch fallback mode (EFM).</summary>
-/// <remarks>The deadlines depend on how fast the network runs while it is behind schedule. So the command generates a scenario that measures this for several minimum view durations, with and without an offline node, and simulates it as <c>run</c> does.</remarks>
+/// <remarks>The deadlines depend on how fast the network runs while it is behind schedule. So the command generates a
+/// scenario that measures this for several minimum view durations, with and without an offline node, and simulates it
+/// as <c>run</c> does.</remarks>
 /// <param name="request">The recovery to plan.</param>
 /// <param name="options">Run options; their file names the generated scenario.</param>
 /// <param name="output">Receives progress and results.</param>

@@ -6,7 +6,8 @@ using ProfileFile = FlowSim.Scenarios.Format.Profile;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>The options of <c>flowsim recover</c>, which plans a recovery from epoch fallback mode; null where one is not given. Times are UNIX seconds.</summary>
+/// <summary>The options of <c>flowsim recover</c>, which plans a recovery from epoch fallback mode; null where one is
+/// not given. Times are UNIX seconds.</summary>
 /// <remarks>An option overrides the snapshot, and the snapshot overrides the profile.</remarks>
 internal sealed record RecoverInput
 {

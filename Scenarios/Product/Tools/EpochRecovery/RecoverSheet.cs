@@ -5,8 +5,11 @@ using FlowSim.Scenarios.Runbooks;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>Words the runbook for recovering from epoch fallback mode (EFM). Its parts are the transaction's arguments, the steps, what to do after a missed deadline or a rejection, the block rate afterwards, and the inputs.</summary>
-/// <remarks>In EFM, the network keeps extending its epoch. The recovery names its first view, so it must be sealed before the next extension. A step has a title, who acts, an instruction, a command or null, the expected result, and what to do otherwise.</remarks>
+/// <summary>Words the runbook for recovering from epoch fallback mode (EFM). Its parts are the transaction's arguments,
+/// the steps, what to do after a missed deadline or a rejection, the block rate afterwards, and the inputs.</summary>
+/// <remarks>In EFM, the network keeps extending its epoch. The recovery names its first view, so it must be sealed
+/// before the next extension. A step has a title, who acts, an instruction, a command or null, the expected result, and
+/// what to do otherwise.</remarks>
 internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast forecast)
 {
     private const string Overwrite = "unsafeAllowOverwrite";

@@ -2,7 +2,8 @@ using FlowSim.Scenarios.Runbooks;
 
 namespace FlowSim.Scenarios.EpochRecovery;
 
-/// <summary>The epoch with which governance ends epoch fallback mode: the arguments of the recovery transaction (FlowEpoch.cdc, recoverNewEpoch).</summary>
+/// <summary>The epoch with which governance ends epoch fallback mode: the arguments of the recovery transaction
+/// (FlowEpoch.cdc, recoverNewEpoch).</summary>
 /// <param name="Views">Its length.</param>
 /// <param name="StakingViews">The length of its staking phase.</param>
 /// <param name="Seconds">Its target duration.</param>

@@ -82,7 +82,8 @@ internal static class FlowGoMetrics
         $"Time from receiving a transaction until it is {state}; quantiles of the last 10 minutes.", "",
         Quantiles.Select(quantile => quantile.Label));
 
-    /// <summary>The series of a histogram or summary: one per label (bucket or quantile), then _sum and _count.</summary>
+    /// <summary>The series of a histogram or summary: one per label (bucket or quantile), then _sum and
+    /// _count.</summary>
     private static IEnumerable<ScrapedMetric> ExpandFamily(
         string family, string type, string meaning, string suffix, IEnumerable<string> labels)
     {

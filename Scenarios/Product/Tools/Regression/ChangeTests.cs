@@ -131,7 +131,8 @@ internal sealed class ChangeTests
 
     /// <summary>The paired values of one metric in one parameter set: baseline and current.</summary>
     /// <param name="Key">Any run of the set.</param>
-    /// <param name="Longer">1 if the current runs stalled longer than the baseline's, -1 if shorter, else 0. A verdict must not favour the side that stalled longer.</param>
+    /// <param name="Longer">1 if the current runs stalled longer than the baseline's, -1 if shorter, else 0. A verdict
+    /// must not favour the side that stalled longer.</param>
     private sealed record Pairs(RunKey Key, MetricDefinition Metric, Criterion Criterion, Estimate Before,
         Estimate Now, Differences Differences, int Longer)
     {

@@ -22,7 +22,8 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
     /// </summary>
     public IReadOnlyList<RunNote> NewSeedFailures { get; init; } = [];
 
-    /// <summary>The worst run that newly fails the check with a halt, divergence or other symptom, and a function that tells its story at a terminal width; null if there is no such run.</summary>
+    /// <summary>The worst run that newly fails the check with a halt, divergence or other symptom, and a function that
+    /// tells its story at a terminal width; null if there is no such run.</summary>
     internal (RunKey Run, Func<int?, IReadOnlyList<string>> LinesAtWidth)? Story { get; init; }
 
     /// <summary>The finished runs with new seeds. Only those in <see cref="NewSeedFailures"/> fail the check.</summary>
@@ -109,7 +110,8 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
 
     public IReadOnlyList<ComparedRun> ChangedRuns => [.. Runs.Where(run => !run.IsUnchanged)];
 
-    /// <summary>Whether the check is complete, matches the baseline, and has no failure with a new seed. A symptom or invariant violation that leaves an expectation unmet fails it too, even if the baseline has the same.</summary>
+    /// <summary>Whether the check is complete, matches the baseline, and has no failure with a new seed. A symptom or
+    /// invariant violation that leaves an expectation unmet fails it too, even if the baseline has the same.</summary>
     public bool IsUnchanged => WhyIncomplete is null && !HasChanged && NewSeedFailures.Count == 0
         && !Runs.Any(run => run.Now?.Unexpected.Count > 0) && !Bounds.Any(bound => bound.HasViolation);
 

@@ -33,7 +33,8 @@ internal sealed class CheckCommand(
 
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
-    /// <summary>Simulates the file's seeds and then any new ones, compares them with the baseline, updates the history, prints the verdict, accepts it if asked to, and writes the reports.</summary>
+    /// <summary>Simulates the file's seeds and then any new ones, compares them with the baseline, updates the history,
+    /// prints the verdict, accepts it if asked to, and writes the reports.</summary>
     /// <returns>An <see cref="ExitCode"/>. Those above <c>ExpectationMissed</c> mean that runs are missing.</returns>
     /// <exception cref="ScenarioException">The input is invalid; nothing was written.</exception>
     public int Run(CancellationToken cancel)

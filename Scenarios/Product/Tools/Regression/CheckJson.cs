@@ -8,7 +8,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>The format of <c>check.json</c>. Its property names are released, and the descriptions become the manual's reference page.</summary>
+/// <summary>The format of <c>check.json</c>. Its property names are released, and the descriptions become the manual's
+/// reference page.</summary>
 internal sealed partial record CheckJson(
     [property: Description("`flowsim-check/1`. Fields may be added, and never change their meaning.")] string Format,
     [property: Description("The scenario file.")] string File,

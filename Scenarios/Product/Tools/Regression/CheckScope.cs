@@ -85,7 +85,8 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
             IsTagLine(line) ? Line(TagsOf(run)!.Except([tag])) : line)],
     };
 
-    /// <summary>Whether the baseline has the scenario with the selected tag; null if it stores no tags for it.</summary>
+    /// <summary>Whether the baseline has the scenario with the selected tag; null if it stores no tags for
+    /// it.</summary>
     private bool? HadTag(string name) => accepted[name].Select(TagsOf).FirstOrDefault()?.Contains(Tag);
 
     /// <summary>A run of the file's scenario with this name, or of a new scenario with the same inputs; null if the
@@ -96,7 +97,8 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
         return successors[name] = planned[name].FirstOrDefault() ?? FindRenamed(name);
     }
 
-    /// <summary>A run of a scenario that is not in the baseline, but has the inputs of the named one's first accepted run. A scenario with the selected tag is preferred.</summary>
+    /// <summary>A run of a scenario that is not in the baseline, but has the inputs of the named one's first accepted
+    /// run. A scenario with the selected tag is preferred.</summary>
     private PlannedRun? FindRenamed(string name)
     {
         if (accepted[name].FirstOrDefault() is not { } first) return null;

@@ -10,10 +10,12 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>Tells the story of the worst run that fails a check: its key events in words, as <c>explain</c> does.</summary>
+/// <summary>Tells the story of the worst run that fails a check: its key events in words, as <c>explain</c>
+/// does.</summary>
 internal static class CheckStory
 {
-    /// <summary>Returns the check with the story; unchanged if no failing run has a symptom or divergence, or if time runs out.</summary>
+    /// <summary>Returns the check with the story; unchanged if no failing run has a symptom or divergence, or if time
+    /// runs out.</summary>
     /// <param name="current">The runs with the file's seeds; null if they are being accepted.</param>
     public static Check Added(Check check, CurrentResults? current, NewSeeds seeds, RunOptions options,
         TextWriter error, CancellationToken cancel)

@@ -58,7 +58,8 @@ internal static class CheckSummary
         return $"Check of {check.Date:yyyy-MM-dd}: {incomplete}{answer}";
     }
 
-    /// <summary>The changed metrics to show, each once. Beside a safety change, only the important ones are shown.</summary>
+    /// <summary>The changed metrics to show, each once. Beside a safety change, only the important ones are
+    /// shown.</summary>
     private static ChangedMetric[] NotableMetrics(Check check) => [.. check.ChangedMetrics
         .Where(change => change.Difference.Censoring is not CensoringKind.InPart)
         .Where(change => check.SafetyChanges.Count == 0 || change.IsPrimary || change.Metric.IsWindowMetric
@@ -109,7 +110,8 @@ internal static class CheckSummary
             yield return failed == 0 && check.NewRuns.Count > 0 ? added : failures;
     }
 
-    /// <summary>The changes in halts, incorrect seals and divergence, except the first, which is in the headline. One change per measure and direction precedes the others.</summary>
+    /// <summary>The changes in halts, incorrect seals and divergence, except the first, which is in the headline. One
+    /// change per measure and direction precedes the others.</summary>
     private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeSafetyChanges(Check check) =>
         check.SafetyChanges.DistinctBy(change => (change.Measure, change.IsRise)).Union(check.SafetyChanges).Skip(1)
             .Select(change => (change.Run.Origin, $"{change.Run.Scenario}, set {change.Run.Set}: {change.Text}"));
@@ -128,7 +130,8 @@ internal static class CheckSummary
          select (runs.Key.Scenario, $"{NameOf([.. runs])}: {CheckText.DescribeFailure(runs.Key.Code, runs.Count())}"))
         .Concat(check.NewSeedFailures.Select(note => (note.Run.Origin, note.Line)));
 
-    /// <summary>A line per scenario on its changes other than new failures, then a line on where a trace first differs from the older build's.</summary>
+    /// <summary>A line per scenario on its changes other than new failures, then a line on where a trace first differs
+    /// from the older build's.</summary>
     private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeOtherChanges(Check check)
     {
         foreach (IGrouping<ScenarioName, ComparedRun> changed in check.ChangedRuns

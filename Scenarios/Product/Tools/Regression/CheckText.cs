@@ -9,7 +9,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>Words a check for all its reports: the one-sentence verdict, the changes of each parameter set, the table of changed metrics, and suggested commands. A safety change is one in halts, incorrect seals or divergence.</summary>
+/// <summary>Words a check for all its reports: the one-sentence verdict, the changes of each parameter set, the table
+/// of changed metrics, and suggested commands. A safety change is one in halts, incorrect seals or
+/// divergence.</summary>
 internal static class CheckText
 {
     private const int MaxChangedMetrics = 12;
@@ -85,7 +87,8 @@ internal static class CheckText
         let verb = same.Count() == 1 ? "is" : "are"
         select same.Key is { } tag ? $"; {names} lost the tag '{tag}'" : $"; {names} {verb} no longer in the file");
 
-    /// <summary>New forks and invariant violations, then the largest change in up to <paramref name="max"/> safety measures.</summary>
+    /// <summary>New forks and invariant violations, then the largest change in up to <paramref name="max"/> safety
+    /// measures.</summary>
     internal static string Lead(Check check, int max)
     {
         bool isOneSet = check.Runs.DistinctBy(run => run.Key.WithoutSeed()).Count() == 1;

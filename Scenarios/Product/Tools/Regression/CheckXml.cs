@@ -53,7 +53,8 @@ internal static class CheckXml
         new("testsuite", new XAttribute("name", Clean(name)), Counts(cases), cases);
 
     /// <summary>
-    /// A JUnit test case, which passes if there are no lines. GitLab shows a failure's text but not its message attribute, so the text has every line.
+    /// A JUnit test case, which passes if there are no lines. GitLab shows a failure's text but not its message
+    /// attribute, so the text has every line.
     /// </summary>
     private static XElement Case(string scenario, string name, string kind, IReadOnlyList<string> lines) => new(
         "testcase", new XAttribute("classname", Clean(scenario)), new XAttribute("name", Clean(name)),

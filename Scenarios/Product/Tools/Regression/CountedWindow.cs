@@ -6,7 +6,8 @@ using FlowSim.Scenarios.Format;
 namespace FlowSim.Scenarios.Regression;
 
 /// <summary>
-/// The denominators of a run's divergence metrics: the period around the upgrade in which they are counted (the divergence window), and the numbers of nodes. A baseline stores them as one of the run's plan lines.
+/// The denominators of a run's divergence metrics: the period around the upgrade in which they are counted (the
+/// divergence window), and the numbers of nodes. A baseline stores them as one of the run's plan lines.
 /// </summary>
 /// <param name="Period">The window as text, in real (uncompressed) time.</param>
 internal sealed record CountedWindow(string Period, int Executors, int Verifiers)

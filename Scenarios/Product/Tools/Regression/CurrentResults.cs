@@ -16,7 +16,8 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>Simulates a scenario file's runs with its own seeds (<see cref="Make"/>), judges its bounds, and compares the results with a baseline (<see cref="Compared"/>).</summary>
+/// <summary>Simulates a scenario file's runs with its own seeds (<see cref="Make"/>), judges its bounds, and compares
+/// the results with a baseline (<see cref="Compared"/>).</summary>
 /// <param name="output">Receives progress.</param>
 /// <param name="error">Receives errors; must be synchronized.</param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>
@@ -27,7 +28,8 @@ internal sealed class CurrentResults(
     private readonly List<RunNote> missed = [];
     private readonly List<CheckedBound> bounds = [];
 
-    /// <summary>The verdicts that a model variant reverses: the line that a baseline stores, and that for users.</summary>
+    /// <summary>The verdicts that a model variant reverses: the line that a baseline stores, and that for
+    /// users.</summary>
     private readonly List<(string Scenario, string Key, string Line)> reversals = [];
 
     private readonly List<string> searches = [];
@@ -232,7 +234,9 @@ internal sealed class CurrentResults(
         return unmet.ToLookup(entry => entry.Run, entry => entry.Expectation);
     }
 
-    /// <summary>Copies the baseline's missed expectations to the unchanged runs of a model variant under <c>challenge</c>. Only a check that selects the variant judges its bounds, and both kinds of check share a baseline.</summary>
+    /// <summary>Copies the baseline's missed expectations to the unchanged runs of a model variant under
+    /// <c>challenge</c>. Only a check that selects the variant judges its bounds, and both kinds of check share a
+    /// baseline.</summary>
     private void KeepAcceptedMisses(Scenario challenge)
     {
         foreach (BaselineRun accepted in baseline.Runs.Where(line => line.Key.Scenario == challenge.Name))

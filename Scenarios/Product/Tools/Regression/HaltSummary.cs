@@ -6,7 +6,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>How many of a set's pooled runs halted. The pool has the runs with new seeds of all comparable checks.</summary>
+/// <summary>How many of a set's pooled runs halted. The pool has the runs with new seeds of all comparable
+/// checks.</summary>
 internal sealed record PooledHalts(string Scenario, string Set, int Count, int Runs)
 {
     public string Text => Invariant($"{Count} of {Words.Count(Runs, "pooled run")} halted");
@@ -54,7 +55,8 @@ internal static class HaltSummary
             yield return $"pooled runs halted in {Words.Count(sets.Length - MaxSets, "more set")}";
     }
 
-    /// <summary>A clause such as "2 of 10 runs with the file's seeds halted", if any of these halts is new or misses an expectation.</summary>
+    /// <summary>A clause such as "2 of 10 runs with the file's seeds halted", if any of these halts is new or misses an
+    /// expectation.</summary>
     private static IEnumerable<string> WithFileSeeds(Check check)
     {
         // If a rise in halts is the first safety change, the verdict's headline already reports it.

@@ -11,8 +11,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>One file of a scenario file's history: the checks of one date. A check has the results of each parameter set, with its runs with new (date-derived) seeds.</summary>
-/// <remarks>Runs with new seeds are pooled across dates if their inputs and the simulator are the same, which the stored hashes decide. The descriptions become the manual's reference page.</remarks>
+/// <summary>One file of a scenario file's history: the checks of one date. A check has the results of each parameter
+/// set, with its runs with new (date-derived) seeds.</summary>
+/// <remarks>Runs with new seeds are pooled across dates if their inputs and the simulator are the same, which the
+/// stored hashes decide. The descriptions become the manual's reference page.</remarks>
 internal sealed record HistoryEntry(
     [property: Description($"`{HistoryEntry.Current}`.")] string Format,
     [property: Description("The date of the check.")] DateOnly Night,

@@ -2,8 +2,10 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>A change, since a run was accepted, in the host: the user's C# program that embeds FlowSim and registers its own consensus rules or upgrade procedures.</summary>
-/// <param name="Rules">The names of the run's rules, as text. Their hashes cover the whole program, so all of them change together.</param>
+/// <summary>A change, since a run was accepted, in the host: the user's C# program that embeds FlowSim and registers
+/// its own consensus rules or upgrade procedures.</summary>
+/// <param name="Rules">The names of the run's rules, as text. Their hashes cover the whole program, so all of them
+/// change together.</param>
 /// <param name="IsCertain">False if FlowSim's build changed too, which by itself changes the hashes.</param>
 internal sealed record HostChange(string Rules, bool IsCertain)
 {

@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>Describes a check's runs with new (date-derived) seeds, and the rates of adverse events in their pool, which also has the new seeds of earlier checks.</summary>
+/// <summary>Describes a check's runs with new (date-derived) seeds, and the rates of adverse events in their pool,
+/// which also has the new seeds of earlier checks.</summary>
 internal static class NewSeedText
 {
     /// <summary>Counts runs by adverse event, as in <c>1 halted, 3 missed an expectation</c>; empty for none.</summary>

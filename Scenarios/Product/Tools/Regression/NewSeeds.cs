@@ -208,7 +208,8 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
 
     /// <summary>Summarizes a finished run.</summary>
     /// <param name="record">The run's record, with window metrics if it has an upgrade.</param>
-    /// <param name="driftCounts">Whether the set as a whole drifts from the epoch schedule. If not, this run's drift is an adverse event only if it has wrong clocks.</param>
+    /// <param name="driftCounts">Whether the set as a whole drifts from the epoch schedule. If not, this run's drift is
+    /// an adverse event only if it has wrong clocks.</param>
     public static NewRun Of(PlannedRun run, RunRecord record, string replay, bool driftCounts = true)
     {
         bool keepsOffSchedule = driftCounts || record.Measurement.Health is { HasWrongClocks: true };

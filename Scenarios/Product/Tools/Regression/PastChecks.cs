@@ -6,10 +6,12 @@ internal sealed record PastCheck(DateOnly Date, HistoryEntry.Checked Stored);
 /// <summary>One parameter set's results in a past check.</summary>
 internal sealed record PastSet(PastCheck Check, HistoryEntry.OfSet Stored);
 
-/// <summary>Indexes a history of checks, to find a parameter set's pool: the runs with new seeds of all checks in which a set had the same inputs and simulator, whatever its name.</summary>
+/// <summary>Indexes a history of checks, to find a parameter set's pool: the runs with new seeds of all checks in which
+/// a set had the same inputs and simulator, whatever its name.</summary>
 internal sealed class PastChecks
 {
-    /// <summary>Both lookups are in the order in which the checks ran. That differs from the order of their dates if an old date was checked again.</summary>
+    /// <summary>Both lookups are in the order in which the checks ran. That differs from the order of their dates if an
+    /// old date was checked again.</summary>
     private readonly ILookup<string, PastCheck> byName;
 
     private readonly ILookup<string?, PastSet> byInputs;
@@ -44,11 +46,13 @@ internal sealed class PastChecks
     public SetPool PoolUnderSameExpectations(PastSet now) =>
         Pool(now, set => set.Expectations == now.Stored.Expectations);
 
-    /// <summary>The set's pooled runs from its own date only, which several checks of that date may have added.</summary>
+    /// <summary>The set's pooled runs from its own date only, which several checks of that date may have
+    /// added.</summary>
     public IReadOnlyList<HistoryEntry.Run> RunsOnItsDate(PastSet set) => new SetPool(
         [.. FindWithSameInputs(set).Where(pastSet => pastSet.Check.Date == set.Check.Date)], change: null).Runs;
 
-    /// <summary>For each date, a scenario's last check, with the counterpart of each current set in it, or null. A renamed scenario or set is recognized by its inputs.</summary>
+    /// <summary>For each date, a scenario's last check, with the counterpart of each current set in it, or null. A
+    /// renamed scenario or set is recognized by its inputs.</summary>
     /// <param name="current">The sets of the scenario's current check.</param>
     public IEnumerable<(PastCheck Check, PastSet?[] Sets)> CourseFor(PastSet[] current)
     {

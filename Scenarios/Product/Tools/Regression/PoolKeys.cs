@@ -7,10 +7,12 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>The hashes that decide which nightly checks of a parameter set are comparable, so that their runs with new seeds are pooled into one failure rate.</summary>
+/// <summary>The hashes that decide which nightly checks of a parameter set are comparable, so that their runs with new
+/// seeds are pooled into one failure rate.</summary>
 internal static class PoolKeys
 {
-    /// <summary>Hashes a set's inputs for every seed, and the other settings that decide whether a run has an adverse event.</summary>
+    /// <summary>Hashes a set's inputs for every seed, and the other settings that decide whether a run has an adverse
+    /// event.</summary>
     public static string HashInputs(PlannedRun set)
     {
         Scenario scenario = set.Scenario;
@@ -36,7 +38,8 @@ internal static class PoolKeys
         $"False {set.Scenario.MayHalt}",
     ]);
 
-    /// <summary>The expectations that judge a single run of the set. Those with <c>than</c> compare two sets, and so are left out.</summary>
+    /// <summary>The expectations that judge a single run of the set. Those with <c>than</c> compare two sets, and so
+    /// are left out.</summary>
     public static IEnumerable<Expectation> ExpectationsFor(PlannedRun set) => set.Scenario.Expectations
         .Where(expectation => expectation.Than is null
             && expectation.AsSetLimit.Judges(set.Set.Name, set.Scenario.Condition));

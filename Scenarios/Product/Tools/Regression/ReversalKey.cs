@@ -20,7 +20,8 @@ internal static class ReversalKey
         return $"{scenario}: {answer.Question.Text}: {answer.Assumed.VerdictName} {string.Join("; it ", turns)}";
     }
 
-    /// <summary>A variant's result while it has no verdict: the typical difference, and the mean if that has the opposite sign.</summary>
+    /// <summary>A variant's result while it has no verdict: the typical difference, and the mean if that has the
+    /// opposite sign.</summary>
     private static string SoFar(VariedAnswer answer, VariantAnswer variant)
     {
         if (variant is not { Figure: { } figure, Mean: { } mean }) return variant.VerdictName;

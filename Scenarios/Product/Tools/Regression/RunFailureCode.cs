@@ -32,7 +32,8 @@ internal static class RunFailureCode
         foreach (string code in unmet.Select(CodeOf).Distinct()) yield return code;
     }
 
-    /// <summary>The expectations that a run fails by itself. Those with <c>than</c> compare two sets, and are left out.</summary>
+    /// <summary>The expectations that a run fails by itself. Those with <c>than</c> compare two sets, and are left
+    /// out.</summary>
     internal static IEnumerable<(Expectation Expectation, RunCheck Check)> Unmet(PlannedRun run, RunRecord record) =>
         from expectation in run.Scenario.Expectations
         let check = Expected.Check(run.Scenario, expectation, record.Measurement)
@@ -79,7 +80,8 @@ internal static class RunFailureCode
         _ => throw new FormatException($"'{failure}' says nothing of a run"),
     };
 
-    /// <summary>An expectation's code, such as "missed:symptoms≤0". It includes the bounds, so editing them yields a new code.</summary>
+    /// <summary>An expectation's code, such as "missed:symptoms≤0". It includes the bounds, so editing them yields a
+    /// new code.</summary>
     internal static string CodeOf(Expectation expectation)
     {
         // A baseline separates its columns by spaces, which a set's name may have.

@@ -48,7 +48,8 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
         (InWindow: [], InRun: [new(ScheduleDrift.OffSchedule, "runs off schedule", OnePerRun)]),
     ];
 
-    /// <summary>Returns one side of a pair with <see cref="HaltedAtEnd"/>. If the baseline does not store it, both sides infer it, so that they are comparable.</summary>
+    /// <summary>Returns one side of a pair with <see cref="HaltedAtEnd"/>. If the baseline does not store it, both
+    /// sides infer it, so that they are comparable.</summary>
     public static BaselineRun WithHalt(BaselineRun run, ComparedRun pair)
     {
         bool? isHalted = pair.Before?.EndsHalted is null ? BaselineMigration.InferHalt(run) : run.EndsHalted;
@@ -117,7 +118,8 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     /// <summary>The change in words, as in <c>diverged execution nodes rose from 0 of 60 to 18 of 60</c>.</summary>
     public string What => $"{Measure.Noun} {(IsRise ? "rose" : "fell")} from {Before} to {Now}";
 
-    /// <summary>Whether this counts diverged nodes, and the share of runs with a divergence changed significantly in the same direction.</summary>
+    /// <summary>Whether this counts diverged nodes, and the share of runs with a divergence changed significantly in
+    /// the same direction.</summary>
     public bool IsDetail { get; private init; }
 
     /// <summary>The significance in parentheses; empty if only the test of the diverged runs is significant.</summary>

@@ -7,7 +7,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>The past checks of a scenario, as rates and as charts over time. Each parameter set has a pool: its runs with new seeds from all checks with the same inputs and simulator.</summary>
+/// <summary>The past checks of a scenario, as rates and as charts over time. Each parameter set has a pool: its runs
+/// with new seeds from all checks with the same inputs and simulator.</summary>
 internal sealed class ScenarioHistory
 {
     private const int MaxChecks = 90;

@@ -124,7 +124,8 @@ internal readonly record struct DigestCheckpoint(string Digest, string Name)
 }
 
 /// <summary>One build's trace and explanation of a view.</summary>
-/// <param name="DigestEntries">The events from when the first node enters the view until one enters a higher view.</param>
+/// <param name="DigestEntries">The events from when the first node enters the view until one enters a higher
+/// view.</param>
 /// <param name="Sentences">The output of <c>explain</c>.</param>
 internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> DigestEntries, IReadOnlyList<string> Sentences)
 {

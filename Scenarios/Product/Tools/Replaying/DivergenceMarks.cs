@@ -7,14 +7,17 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Replaying;
 
-/// <summary>Marks each node divergence in a replay's timeline, and lists all of them again at the end. A <see cref="DivergenceCase"/> is one occasion on which a node could diverge, such as an upgrade or a rejoin.</summary>
+/// <summary>Marks each node divergence in a replay's timeline, and lists all of them again at the end. A
+/// <see cref="DivergenceCase"/> is one occasion on which a node could diverge, such as an upgrade or a
+/// rejoin.</summary>
 internal sealed class DivergenceMarks : IProbe
 {
     private readonly TextWriter text;
     private readonly RunSpec spec;
     private readonly ViewRange range;
 
-    /// <summary>Finds divergences during the replay; null without an upgrade, or if an earlier simulation found them.</summary>
+    /// <summary>Finds divergences during the replay; null without an upgrade, or if an earlier simulation found
+    /// them.</summary>
     private readonly DivergenceObserver? observer;
 
     private readonly Queue<DivergenceCase> pending = new();
@@ -38,7 +41,8 @@ internal sealed class DivergenceMarks : IProbe
             },
         };
         if (!spec.Upgrade.HasNetworkReference) return;
-        // The correct results are those that the network seals, which are known only after the run. So simulate it once first to find the divergences.
+        // The correct results are those that the network seals, which are known only after the run. So simulate it once
+        // first to find the divergences.
         Simulation.Run(spec, [new Relay(observer)], cancel: cancel);
         (log, observer) = (observer.Log, null);
     }

@@ -15,7 +15,8 @@ internal static class RunExplainer
     private const int MaxLines = 20;
 
     /// <summary>Simulates the run and builds its story.</summary>
-    /// <remarks>Invariants are checked only if the run is not cached, as a cached one has passed. If one is violated because more nodes are faulty than the protocol tolerates, the story ends there.</remarks>
+    /// <remarks>Invariants are checked only if the run is not cached, as a cached one has passed. If one is violated
+    /// because more nodes are faulty than the protocol tolerates, the story ends there.</remarks>
     /// <param name="complete">Adds the metrics that depend on the scenario to a measurement.</param>
     /// <exception cref="InvariantViolation">FlowSim failed, or the run differs from its record.</exception>
     public static RunStory Story(

@@ -15,7 +15,9 @@ internal sealed record ActivationConflict(string Reason, bool Blocks = false)
 }
 
 /// <summary>Checks an upgrade plan against a snapshot of the real chain, by the simulator's rules.</summary>
-/// <remarks>A version beacon lists version boundaries: heights at which execution nodes with an older build stop. The checks are whether a boundary stops the new or the current builds, whether governance can set the plan's own boundary, and whether a protocol version is about to activate.</remarks>
+/// <remarks>A version beacon lists version boundaries: heights at which execution nodes with an older build stop. The
+/// checks are whether a boundary stops the new or the current builds, whether governance can set the plan's own
+/// boundary, and whether a protocol version is about to activate.</remarks>
 internal sealed class ActivationConflicts
 {
     private const string SealingHalts = "and sealing halts unless two others remain";
@@ -154,7 +156,8 @@ internal sealed class ActivationConflicts
 
     private double SecondsOf(ulong views) => request.ChainLengths.SecondsOf(views);
 
-    /// <summary>When the chain will be a number of views or blocks past the snapshot, as in "about 2 h after the snapshot (30 min before the upgrade's time)".</summary>
+    /// <summary>When the chain will be a number of views or blocks past the snapshot, as in "about 2 h after the
+    /// snapshot (30 min before the upgrade's time)".</summary>
     private string When(ulong views)
     {
         string after = $"about {Words.Time(SecondsOf(views))} after the snapshot";

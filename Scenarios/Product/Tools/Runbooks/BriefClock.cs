@@ -5,7 +5,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The time compression of a runbook's scenarios: a schedule of days is simulated in less time, as in an upgrade study (<see cref="StudyClock"/>). The scenarios declare it, so their results come back in real time.</summary>
+/// <summary>The time compression of a runbook's scenarios: a schedule of days is simulated in less time, as in an
+/// upgrade study (<see cref="StudyClock"/>). The scenarios declare it, so their results come back in real
+/// time.</summary>
 /// <param name="Factor">Real seconds of the schedule per simulated second.</param>
 internal sealed record BriefClock(int Factor)
 {
@@ -17,7 +19,8 @@ internal sealed record BriefClock(int Factor)
     /// <summary>The shortest time to which a study compresses the default downtime of a restart.</summary>
     private static readonly SimDuration MinDowntime = InputPath.FindByName("downtime")!.Field.CompressedDownTo!.Value;
 
-    /// <summary>The largest compression at which a wave still takes much longer than a restart, or than detecting a divergence.</summary>
+    /// <summary>The largest compression at which a wave still takes much longer than a restart, or than detecting a
+    /// divergence.</summary>
     /// <param name="length">The length of the whole schedule.</param>
     /// <param name="interval">Its shortest wave, or soak (the wait after an execution node's upgrade).</param>
     public static BriefClock Of(SimDuration length, SimDuration interval, RestartTimes restarts)
@@ -29,7 +32,8 @@ internal sealed record BriefClock(int Factor)
 
     public SimDuration Simulated(SimDuration real) => real.Times(1, Factor);
 
-    /// <summary>A median downtime in simulated time. The default downtime does not shrink below <see cref="MinDowntime"/>, and others have a minimum in proportion.</summary>
+    /// <summary>A median downtime in simulated time. The default downtime does not shrink below
+    /// <see cref="MinDowntime"/>, and others have a minimum in proportion.</summary>
     public SimDuration Downtime(SimDuration real)
     {
         SimDuration floor = real.Times(MinDowntime.Nanoseconds, RestartTimes.DefaultDowntime.Nanoseconds);

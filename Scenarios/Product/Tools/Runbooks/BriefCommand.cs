@@ -11,7 +11,10 @@ using FlowSim.Scenarios.Running;
 namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>The <c>brief</c> command: generates an upgrade runbook for node operators.</summary>
-/// <remarks>It writes the node scripts and a draft, and for an HCU compares procedures. It then simulates the plan with its variants (the rehearsals), simulates the recovery from each failure that they showed, and writes the final runbook with its evidence. The simulations are ordinary scenario files, which it treats as <c>run</c> does.</remarks>
+/// <remarks>It writes the node scripts and a draft, and for an HCU compares procedures. It then simulates the plan with
+/// its variants (the rehearsals), simulates the recovery from each failure that they showed, and writes the final
+/// runbook with its evidence. The simulations are ordinary scenario files, which it treats as <c>run</c>
+/// does.</remarks>
 /// <param name="options">The run options; their file is the node list.</param>
 /// <param name="output">Receives the verdict and the files, and progress unless the options redirect it.</param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>

@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Builds the operators' runbook as a <see cref="Sheet"/>: the verdict, a summary, facts such as the upgrade height, and then the sections (parts) with checklists.</summary>
+/// <summary>Builds the operators' runbook as a <see cref="Sheet"/>: the verdict, a summary, facts such as the upgrade
+/// height, and then the sections (parts) with checklists.</summary>
 /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first; empty until they finish.</param>
 internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes)
 {
@@ -140,7 +141,8 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
             [new("Which nodes are yours?", "") { Table = [headings, .. operatorRows], IsOnNewSheet = true }]);
     }
 
-    /// <summary>The sections on how many nodes may stay outdated, and on activating a protocol version; none if no role needs the new version.</summary>
+    /// <summary>The sections on how many nodes may stay outdated, and on activating a protocol version; none if no role
+    /// needs the new version.</summary>
     private SheetPart[] Activation()
     {
         if (request.Strategy.Needed.Count == 0 && plan.Steps.Count > 0) return [];

@@ -7,7 +7,10 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>A height-coordinated upgrade (HCU): execution nodes stop at a height and resume with the new version.
 /// </summary>
-/// <remarks>As in flow-go, operators restart verification nodes; <see cref="ProcedureStudy"/> finds the best timing. In one timing, the drain, execution nodes wait at the height until the verification nodes have upgraded. The members give the restart schedule (<see cref="PlanFor"/>), the operators' tasks (<see cref="Day"/>), and the scenarios that simulate the plan and its variants (<see cref="Rehearsals"/>).</remarks>
+/// <remarks>As in flow-go, operators restart verification nodes; <see cref="ProcedureStudy"/> finds the best timing. In
+/// one timing, the drain, execution nodes wait at the height until the verification nodes have upgraded. The members
+/// give the restart schedule (<see cref="PlanFor"/>), the operators' tasks (<see cref="Day"/>), and the scenarios that
+/// simulate the plan and its variants (<see cref="Rehearsals"/>).</remarks>
 internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
 {
     /// <summary>The share of chunks that the new rules change, unless the user gives one.</summary>

@@ -7,7 +7,8 @@ namespace FlowSim.Scenarios.Runbooks;
 /// A cause of a halt or of a diverged node, with its symptom and remedy. To add one, derive a class and list it in
 /// <see cref="All"/>.
 /// </summary>
-/// <remarks>Causes are read from a run's <see cref="ProcessStart"/>s, one for each start of a node. A start is exposed if the node had the wrong version for a block, and manifest if it computed an incorrect result.</remarks>
+/// <remarks>Causes are read from a run's <see cref="ProcessStart"/>s, one for each start of a node. A start is exposed
+/// if the node had the wrong version for a block, and manifest if it computed an incorrect result.</remarks>
 /// <param name="name">Names the scenario in which its remedy is tried.</param>
 internal abstract class Cause(string name)
 {

@@ -4,8 +4,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The runbook's section on an HCU that is moved or cancelled. In a drain, execution nodes also have a manual stop at the height, which must move too.</summary>
-/// <remarks><see cref="Upgrades.DrainChanges"/> simulates a drain's steps. The quoted error messages are from flow-go's stop_control.go.</remarks>
+/// <summary>The runbook's section on an HCU that is moved or cancelled. In a drain, execution nodes also have a manual
+/// stop at the height, which must move too.</summary>
+/// <remarks><see cref="Upgrades.DrainChanges"/> simulates a drain's steps. The quoted error messages are from flow-go's
+/// stop_control.go.</remarks>
 internal static class ChangeSteps
 {
     public const string Question = "What if the upgrade is moved or cancelled?";

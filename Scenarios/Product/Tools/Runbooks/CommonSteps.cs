@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The steps of every upgrade: the preparation, and what follows each restart. A step's arguments are its name, who acts, the action, the command (or null), the expected result, and what to do otherwise.</summary>
+/// <summary>The steps of every upgrade: the preparation, and what follows each restart. A step's arguments are its
+/// name, who acts, the action, the command (or null), the expected result, and what to do otherwise.</summary>
 internal static class CommonSteps
 {
     /// <summary>Names of steps, by which other steps refer to them.</summary>

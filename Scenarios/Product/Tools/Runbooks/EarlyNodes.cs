@@ -23,7 +23,9 @@ internal static class EarlyNodes
         })];
     }
 
-    /// <summary>The execution nodes' batches, each with its length. Two early nodes can cause an execution fork, so all revert at once, except the two that a seal needs. A further batch waits until the previous one has loaded its state.</summary>
+    /// <summary>The execution nodes' batches, each with its length. Two early nodes can cause an execution fork, so all
+    /// revert at once, except the two that a seal needs. A further batch waits until the previous one has loaded its
+    /// state.</summary>
     private static IEnumerable<(RestartBatches, SimDuration)> Executors(RunbookRequest request)
     {
         int size = Math.Max(1, request.RestartRule.Count(Role.Execution) - 2);
@@ -33,7 +35,8 @@ internal static class EarlyNodes
             (new RestartBatches(nodes, size), index + 1 < batches.Length ? Slot + loading : Slot));
     }
 
-    /// <summary>The verification nodes' batches with their total length; none if too few nodes are early to be all of a chunk's verifiers.</summary>
+    /// <summary>The verification nodes' batches with their total length; none if too few nodes are early to be all of a
+    /// chunk's verifiers.</summary>
     private static IEnumerable<(RestartBatches, SimDuration)> Verifiers(RunbookRequest request) =>
         from batches in RestartBatches.Split(Select(request, Role.Verification), request.RestartRule)
         where batches.Nodes.Count >= Preparations.PerChunk

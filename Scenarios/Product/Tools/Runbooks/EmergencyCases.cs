@@ -9,10 +9,12 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Simulates an HCU in three cases, with and without emergency sealing, which seals results that lack approvals. That prevents some halts, but can seal an incorrect result.</summary>
+/// <summary>Simulates an HCU in three cases, with and without emergency sealing, which seals results that lack
+/// approvals. That prevents some halts, but can seal an incorrect result.</summary>
 internal static class EmergencyCases
 {
-    /// <summary>The value of the scenario switch <c>emergency-sealing</c>. One node is enough, as the others accept its seals.</summary>
+    /// <summary>The value of the scenario switch <c>emergency-sealing</c>. One node is enough, as the others accept its
+    /// seals.</summary>
     public static readonly YamlMapping OneNode = Mapping(("role", "consensus"), ("count", 1));
 
     private const string Planned = "as-planned", EveryChunk = "every-chunk", Early = "all-early",
@@ -24,7 +26,8 @@ internal static class EmergencyCases
         (Early, "If it changes every chunk, and all execution nodes start it too early"),
     ];
 
-    /// <summary>A note on whether the runs have emergency sealing, and on how to see whether the real network has.</summary>
+    /// <summary>A note on whether the runs have emergency sealing, and on how to see whether the real network
+    /// has.</summary>
     public static string Note(RunbookRequest request) =>
         $"Assumed: {(request.EmergencySealing is true ? "one" : "no")} consensus node runs with "
             + $"--emergency-sealing-active, and all require approvals. If {NodeScripts.Check} shows 'seals without "

@@ -94,7 +94,8 @@ internal sealed record EpochAhead(DateTime DkgStart, DateTime DkgEnd, DateTime E
         return At(time, SavedState.Of(snapshot), EpochLengths.Of(builtIn)!) with { Notes = notes };
     }
 
-    /// <summary>The epoch that contains the time: the saved one, its successor, or a later one by extrapolation. In EFM, it ends with the first extension after that time.</summary>
+    /// <summary>The epoch that contains the time: the saved one, its successor, or a later one by extrapolation. In
+    /// EFM, it ends with the first extension after that time.</summary>
     private static EpochAhead Of(DateTime time, SavedState saved, EpochLengths lengths)
     {
         // Widen flow-go's default view duration limits to include the target view time, assuming that the network's

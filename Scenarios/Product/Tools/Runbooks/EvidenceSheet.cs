@@ -5,7 +5,8 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>Builds the page behind a runbook's verdict: the simulation's results and assumptions.</summary>
 /// <param name="outcomes">The outcomes of the plan, and then of its variants.</param>
-/// <param name="trials">The outcomes of all scenarios. A scenario that tries a repair has the name of its cause.</param>
+/// <param name="trials">The outcomes of all scenarios. A scenario that tries a repair has the name of its
+/// cause.</param>
 internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes,
     IReadOnlyDictionary<string, RunbookResult> trials)
 {

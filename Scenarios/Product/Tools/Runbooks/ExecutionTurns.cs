@@ -3,9 +3,11 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>How execution nodes take turns in a rolling upgrade or downgrade: in each turn, one restarts and then runs for a while (the soak), after which all compare their results with the seal.</summary>
+/// <summary>How execution nodes take turns in a rolling upgrade or downgrade: in each turn, one restarts and then runs
+/// for a while (the soak), after which all compare their results with the seal.</summary>
 /// <param name="Restart">The time allowed for a node to restart, load its state and catch up.</param>
-/// <param name="Plan">The soak and the comparison. Null in a downgrade, where waiting would only prolong the exposure to the faulty version.</param>
+/// <param name="Plan">The soak and the comparison. Null in a downgrade, where waiting would only prolong the exposure
+/// to the faulty version.</param>
 internal sealed record ExecutionTurns(SimDuration Restart, RollingPlan? Plan)
 {
     /// <summary>How many nodes have a turn of their own. The others share the last one.</summary>

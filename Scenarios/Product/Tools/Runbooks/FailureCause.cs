@@ -64,7 +64,8 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     }
 
     /// <summary>The scenario and seed of the first affected run.</summary>
-    /// <remarks>Users select <c>faulty-version</c> by name, so a rolling plan has it even if its bug never struck.</remarks>
+    /// <remarks>Users select <c>faulty-version</c> by name, so a rolling plan has it even if its bug never
+    /// struck.</remarks>
     private RunbookScenario? FindScenarioToRepeat(RunbookRequest request)
     {
         if (Affected is [var (scenario, run), ..]) return scenario with { Seed = run.Key.Seed };

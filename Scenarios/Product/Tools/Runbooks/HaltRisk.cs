@@ -5,7 +5,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>How often an HCU halts sealing if operators follow the plan. There are two sources: the halts in the plan's own runs, and a more precise estimate from runs of a reduced network. That one counts critical chunks, which would halt sealing if the release changed them.</summary>
+/// <summary>How often an HCU halts sealing if operators follow the plan. There are two sources: the halts in the plan's
+/// own runs, and a more precise estimate from runs of a reduced network. That one counts critical chunks, which would
+/// halt sealing if the release changed them.</summary>
 /// <param name="Change">What the release changes, such as "1 % of chunks"; null for nothing.</param>
 /// <param name="WithAllNodes">The plan's halt rate on the whole node list.</param>
 /// <param name="Compared">The runs of the reduced network; null without them.</param>

@@ -8,12 +8,14 @@ internal static class Headlines
 {
     public const string Downtime = "Expected downtime", Bug = "Risk of incorrect seals";
 
-    /// <summary>What a drain (execution nodes wait at the height while verifiers upgrade) costs if the release has a bug (Library/Studies/bug-plans.yaml). Every page that prescribes a drain includes this text.</summary>
+    /// <summary>What a drain (execution nodes wait at the height while verifiers upgrade) costs if the release has a
+    /// bug (Library/Studies/bug-plans.yaml). Every page that prescribes a drain includes this text.</summary>
     public const string DrainTrade = "If the release has a bug that verifiers share, incorrect results are sealed for "
         + "good, without an alarm, because a drain leaves no old verifier to reject them. Flow's guide halts in some "
         + "of these cases instead. So first replay sealed blocks with the release, and explain every mismatch.";
 
-    /// <summary>How long sealing is delayed as planned, and in each variant that stands for a choice of the operators, such as restarting by script.</summary>
+    /// <summary>How long sealing is delayed as planned, and in each variant that stands for a choice of the operators,
+    /// such as restarting by script.</summary>
     /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first.</param>
     /// <param name="halts">The probability of a halt; 0 if there is no estimate.</param>
     public static string DowntimeOf(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes, double halts)

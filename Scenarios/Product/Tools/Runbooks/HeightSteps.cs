@@ -4,7 +4,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The runbook's steps for an HCU, in chronological order: the announcement, the last checks, and the upgrade at the height. In a drain, operators also set a manual stop on each execution node, at which it stays up without executing until the coordinator's signal.</summary>
+/// <summary>The runbook's steps for an HCU, in chronological order: the announcement, the last checks, and the upgrade
+/// at the height. In a drain, operators also set a manual stop on each execution node, at which it stays up without
+/// executing until the coordinator's signal.</summary>
 /// <remarks>The log lines are in flow-go's stop_control.go. Flow's guide runs nodes at --loglevel ERROR, which hides
 /// them.</remarks>
 internal sealed class HeightSteps(RunbookRequest request)
@@ -175,7 +177,8 @@ internal sealed class HeightSteps(RunbookRequest request)
 
     private string Height => HeightMinus(0);
 
-    /// <summary>A height before the upgrade height, as text; if that is unknown, a placeholder that no command accepts.</summary>
+    /// <summary>A height before the upgrade height, as text; if that is unknown, a placeholder that no command
+    /// accepts.</summary>
     private string HeightMinus(long lead) => (request.Height, lead) switch
     {
         ({ } known, _) => Invariant($"{Math.Max(1, known - lead)}"),

@@ -150,7 +150,8 @@ internal sealed record Inventory(
             if (known is not null && known.Version!.CompareTo(image.Version) != 0)
                 throw cell.At.Error($"this image digest is tagged {image.Version} here and {known.Version} elsewhere; "
                     + "the digest decides what runs, so correct one of the tags");
-            // Reject a number with a leading zero in its second or third part, such as 49.00.00. That is a spreadsheet's date or time, and as version 49.0.0 it would turn an upgrade into a downgrade.
+            // Reject a number with a leading zero in its second or third part, such as 49.00.00. That is a
+            // spreadsheet's date or time, and as version 49.0.0 it would turn an upgrade into a downgrade.
             if (Regex.IsMatch(cell.Text.Trim(), @"\A0?[1-9][0-9]*\.(0[0-9]\.[0-9]+|[0-9]+\.0[0-9])\z"))
                 throw cell.At.Error($"'{cell.Text}' looks like a date or time made by a spreadsheet; format the column "
                     + "as text, or write versions with a 'v', as in v0.49.0");

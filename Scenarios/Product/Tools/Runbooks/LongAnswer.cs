@@ -2,7 +2,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Answers whether the network halts, for an upgrade whose window is so long that the simulation compresses time. Restarts overlap more often in such runs, so it adds closed-form estimates.</summary>
+/// <summary>Answers whether the network halts, for an upgrade whose window is so long that the simulation compresses
+/// time. Restarts overlap more often in such runs, so it adds closed-form estimates.</summary>
 /// <param name="planned">The outcome of the planned upgrade in the compressed window.</param>
 internal sealed class LongAnswer(RunbookRequest request, RunbookResult planned, Preparations checks)
 {
@@ -36,7 +37,8 @@ internal sealed class LongAnswer(RunbookRequest request, RunbookResult planned, 
             : DescribeStallRisk();
     }
 
-    /// <summary>A sentence on the probability that an HCU halts sealing. The runbook uses <see cref="HaltRisk"/> instead.</summary>
+    /// <summary>A sentence on the probability that an HCU halts sealing. The runbook uses <see cref="HaltRisk"/>
+    /// instead.</summary>
     private string DescribeSealingRisk() => $"The probability that sealing halts in {window} is "
         + $"{Preparations.Percent(checks.SealingHaltChance)}, if the new rules "
         + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.Sensitivity:N0}.");

@@ -3,8 +3,11 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>A rolling upgrade or downgrade. Execution nodes restart in turns. In an upgrade, each then runs for a while (the soak) before the next one follows (<see cref="RollingPlan"/>). The other roles restart in batches, by the <see cref="RestartRule"/>.</summary>
-/// <remarks><see cref="PlanFor"/> gives the schedule, <see cref="Day"/> the operators' tasks, and <see cref="Rehearsals"/> the scenarios that simulate it. The other overrides are texts for the runbook.</remarks>
+/// <summary>A rolling upgrade or downgrade. Execution nodes restart in turns. In an upgrade, each then runs for a while
+/// (the soak) before the next one follows (<see cref="RollingPlan"/>). The other roles restart in batches, by the
+/// <see cref="RestartRule"/>.</summary>
+/// <remarks><see cref="PlanFor"/> gives the schedule, <see cref="Day"/> the operators' tasks, and
+/// <see cref="Rehearsals"/> the scenarios that simulate it. The other overrides are texts for the runbook.</remarks>
 internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the start")
 {
     /// <summary>The name of the scenario in which a bug changes the state.</summary>
@@ -71,7 +74,8 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
         if (ordered.Length > 0 || request.IsRollingDowngrade)
             periodForOthers =
                 SimDuration.Min(periodForOthers, ordered.Select(step => step.Until).Append(MinForOthers).Max());
-        // Collection nodes get a step of their own: they take the longest, and must not stretch the consensus nodes' restarts into a DKG.
+        // Collection nodes get a step of their own: they take the longest, and must not stretch the consensus nodes'
+        // restarts into a DKG.
         IEnumerable<PlanStep> rest = NodesToRestart(request).Except(ordered.SelectMany(step => step.Nodes))
             .GroupBy(node => node.Role == Role.Collection).OrderByDescending(nodes => nodes.Key)
             .SelectMany(nodes => InBatches(request, nodes, periodForOthers, RestartTimes.DefaultDowntime));

@@ -25,7 +25,8 @@ internal sealed record NodeImage(SemanticVersion? Version, string Flavour, strin
     }
 
     /// <summary>The version that a build reports, and compares with version boundaries.</summary>
-    /// <remarks>flow-go compiles the whole tag in, so the suffix reads as a pre-release: 0.50.0-arm is below 0.50.0.</remarks>
+    /// <remarks>flow-go compiles the whole tag in, so the suffix reads as a pre-release: 0.50.0-arm is below
+    /// 0.50.0.</remarks>
     public static SemanticVersion Reported(SemanticVersion version, string flavour) =>
         SemanticVersion.Parse(version + flavour)!;
 }

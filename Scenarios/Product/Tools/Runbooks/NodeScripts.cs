@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The scripts that are saved beside a runbook, and the commands that its steps send to a node. The main script checks a node, and answers with a word such as HEALTHY, LAGGING or DIVERGED.</summary>
+/// <summary>The scripts that are saved beside a runbook, and the commands that its steps send to a node. The main
+/// script checks a node, and answers with a word such as HEALTHY, LAGGING or DIVERGED.</summary>
 /// <remarks>The admin commands are in flow-go's admin/commands, and the metrics in its module/metrics.</remarks>
 internal static class NodeScripts
 {
@@ -39,7 +40,8 @@ internal static class NodeScripts
     /// its deploy/systemd-docker log only errors.</summary>
     public const string LogFlag = "--loglevel info";
 
-    /// <summary>The kind of node on which the coordinator checks the whole network. It is no verifier, whose answer also reflects its earlier chunks.</summary>
+    /// <summary>The kind of node on which the coordinator checks the whole network. It is no verifier, whose answer
+    /// also reflects its earlier chunks.</summary>
     public const string Witness = "a node with --admin-addr that is no verification node";
 
     public const string Passed = $"{Check} prints HEALTHY";

@@ -3,8 +3,10 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Predicts what happens when governance sets an HCU's version boundary (a height, and the version that is required from it on), by running the version beacon contract on a snapshot of the real chain.</summary>
-/// <remarks>A snapshot lacks the contract's freeze period, the least notice for a boundary, so the usual one is assumed. The transaction is taken to be in the next block, the earliest possible.</remarks>
+/// <summary>Predicts what happens when governance sets an HCU's version boundary (a height, and the version that is
+/// required from it on), by running the version beacon contract on a snapshot of the real chain.</summary>
+/// <remarks>A snapshot lacks the contract's freeze period, the least notice for a boundary, so the usual one is
+/// assumed. The transaction is taken to be in the next block, the earliest possible.</remarks>
 internal sealed class PlannedBoundary
 {
     /// <summary>How far a height that follows from a time may be off: by a share of the distance, since views fail,
@@ -40,13 +42,16 @@ internal sealed class PlannedBoundary
     /// <summary>The transaction, if the contract reverts it.</summary>
     public RevertedCall? Rejection { get; }
 
-    /// <summary>Whether the contract accepts the boundary but then emits no beacon, as versions would fall from one boundary to the next.</summary>
+    /// <summary>Whether the contract accepts the boundary but then emits no beacon, as versions would fall from one
+    /// boundary to the next.</summary>
     public bool IsBeaconInvalid { get; }
 
     /// <summary>The beacon that announces the boundary; null if nodes keep the snapshot's.</summary>
     public ServiceEvent.VersionBeacon? Beacon { get; }
 
-    /// <summary>Guesses the upgrade height. If the snapshot has a boundary with the plan's version at about the upgrade's time, that is it. Otherwise it is the height expected at that time or, without a time, the first that governance can set.</summary>
+    /// <summary>Guesses the upgrade height. If the snapshot has a boundary with the plan's version at about the
+    /// upgrade's time, that is it. Otherwise it is the height expected at that time or, without a time, the first that
+    /// governance can set.</summary>
     private static Height Estimate(RunbookRequest request, SnapshotVersions snapshot,
         SemanticVersion version, Height head)
     {

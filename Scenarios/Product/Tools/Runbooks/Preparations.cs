@@ -3,7 +3,9 @@ using MathNet.Numerics;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>What the coordinator must know before an upgrade, from the node list and closed-form estimates: warnings about operators with many nodes, about restart limits, and about the DKG, during which no consensus node should restart. It also estimates the chances of a stall and of a halt.</summary>
+/// <summary>What the coordinator must know before an upgrade, from the node list and closed-form estimates: warnings
+/// about operators with many nodes, about restart limits, and about the DKG, during which no consensus node should
+/// restart. It also estimates the chances of a stall and of a halt.</summary>
 /// <param name="clusters">The number of collection clusters.</param>
 internal sealed class Preparations(RunbookRequest request, int clusters)
 {

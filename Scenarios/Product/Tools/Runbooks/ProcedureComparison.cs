@@ -8,7 +8,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Chooses the HCU procedure (when verifiers restart: a <see cref="VerifierTiming"/>) that stays closest to the best under every adverse condition, and explains the choice.</summary>
+/// <summary>Chooses the HCU procedure (when verifiers restart: a <see cref="VerifierTiming"/>) that stays closest to
+/// the best under every adverse condition, and explains the choice.</summary>
 /// <remarks>Nobody knows how likely each condition is, so the rule is minimax regret. A procedure's regret under a
 /// condition is its expected downtime minus that of the best procedure there. Emergency sealing turns halts into
 /// unverified seals, which cost little time, so then only the procedures with the fewest failed runs compete.</remarks>
@@ -69,7 +70,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
                 + "assume that chunks change independently, and that only chunks near the restarts can be critical."
             : "Risks are from direct runs, as the estimate from critical chunks does not cover this case.");
 
-    /// <summary>The shares of changed chunks at which the choice must hold. Only estimates from critical chunks carry over to a share that was not simulated.</summary>
+    /// <summary>The shares of changed chunks at which the choice must hold. Only estimates from critical chunks carry
+    /// over to a share that was not simulated.</summary>
     private double[] Shares
     {
         get

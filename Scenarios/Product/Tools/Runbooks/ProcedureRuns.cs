@@ -9,7 +9,9 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <summary>The runs of one HCU procedure under one condition, in the order of their seeds.</summary>
 internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stress, IReadOnlyList<Measurement> Runs)
 {
-    /// <summary>Whether all runs counted their critical chunks, which would halt sealing if the release changed them. These give the risk for any share of changed chunks. Otherwise the risk is the share of runs that halted.</summary>
+    /// <summary>Whether all runs counted their critical chunks, which would halt sealing if the release changed them.
+    /// These give the risk for any share of changed chunks. Otherwise the risk is the share of runs that
+    /// halted.</summary>
     public bool IsEstimated => Runs.All(run => run.Risk is RiskBasis.Counted);
 
     public Frequency Halts => Frequency.OfRuns(Runs.Select(RunbookResult.HasHalted));

@@ -7,8 +7,11 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Builds and simulates the scenarios in which <c>flowsim brief</c> compares HCU procedures, which differ in when verifiers restart. One study has all procedures on a healthy network, and each has a scenario per adverse condition. The best one then gets a stress test.</summary>
-/// <remarks>The scenarios keep the user's execution nodes, verification nodes and chunk rate. The other roles hardly affect the results and are reduced.</remarks>
+/// <summary>Builds and simulates the scenarios in which <c>flowsim brief</c> compares HCU procedures, which differ in
+/// when verifiers restart. One study has all procedures on a healthy network, and each has a scenario per adverse
+/// condition. The best one then gets a stress test.</summary>
+/// <remarks>The scenarios keep the user's execution nodes, verification nodes and chunk rate. The other roles hardly
+/// affect the results and are reduced.</remarks>
 internal sealed class ProcedureStudy(RunbookRequest request)
 {
     /// <summary>The names of the parameter sets in <see cref="Precautions"/>.</summary>

@@ -5,7 +5,9 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The steps of a repair, as the runbook words them: each has a name, who acts, the action, the command (or null), the expected result, and what to do otherwise. <see cref="Runbook.StepsFor"/> determines each cause's steps and their order, for simulated operators too.</summary>
+/// <summary>The steps of a repair, as the runbook words them: each has a name, who acts, the action, the command (or
+/// null), the expected result, and what to do otherwise. <see cref="Runbook.StepsFor"/> determines each cause's steps
+/// and their order, for simulated operators too.</summary>
 /// <remarks>The tools and their output are in flow-go's cmd/util/cmd. None makes a node verify a chunk again.</remarks>
 internal static class RepairSteps
 {
@@ -71,7 +73,8 @@ internal static class RepairSteps
         _ => throw new ArgumentOutOfRangeException(nameof(step)),
     };
 
-    /// <summary>Whether this is a rolling or protocol-version upgrade, in which no height says which version a block needs.</summary>
+    /// <summary>Whether this is a rolling or protocol-version upgrade, in which no height says which version a block
+    /// needs.</summary>
     public static bool IsRolling([NotNullWhen(true)] RunbookRequest? request) =>
         request?.Strategy is NodeByNode and not AfterHeight;
 

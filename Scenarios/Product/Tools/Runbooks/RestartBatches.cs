@@ -3,7 +3,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The nodes of one role, restarted in batches whose size the <see cref="RestartRule"/> limits. A batch begins only once the one before has caught up.</summary>
+/// <summary>The nodes of one role, restarted in batches whose size the <see cref="RestartRule"/> limits. A batch begins
+/// only once the one before has caught up.</summary>
 internal sealed record RestartBatches(IReadOnlyList<NodeSpec> Nodes, int Size)
 {
     /// <summary>The least time allowed for catching up, since syncing takes a few rounds however short the downtime.
@@ -34,7 +35,8 @@ internal sealed record RestartBatches(IReadOnlyList<NodeSpec> Nodes, int Size)
     {
         SimDuration spare = SimDuration.Max(SimDuration.Zero, rollout.Window!.Value - LengthWith(medianDowntime));
         var pause = SimDuration.FromSeconds((long)spare.TotalSeconds / Count);
-        // A Canaries wave has a fixed size, and a Rest wave takes all remaining nodes. Fixed waves before a Rest wave would be reported as canaries, so only a single batch is a Rest wave.
+        // A Canaries wave has a fixed size, and a Rest wave takes all remaining nodes. Fixed waves before a Rest wave
+        // would be reported as canaries, so only a single batch is a Rest wave.
         Wave last = Count == 1 ? new Wave.Rest(SimDuration.Zero) : new Wave.Canaries(Size, SimDuration.Zero);
         return rollout with
         {

@@ -78,7 +78,8 @@ internal sealed class RestartRule(Inventory inventory, int clusters)
     /// <summary>Whether a role's nodes have unequal weights.</summary>
     public bool AreWeighed(Role role) => inventory.NodesOf(role).Select(node => node.Weight).Distinct().Count() > 1;
 
-    /// <summary>Whether some nodes of one committee may be offline together. Cluster members are unknown, so it assumes the worst case, in which the role's lightest nodes fill the committee.</summary>
+    /// <summary>Whether some nodes of one committee may be offline together. Cluster members are unknown, so it assumes
+    /// the worst case, in which the role's lightest nodes fill the committee.</summary>
     private bool MayBeAbsent(NodeSpec[] absent)
     {
         Role role = absent[0].Role;

@@ -5,7 +5,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The runbook's text on restarting nodes in batches, within the limits of the <see cref="RestartRule"/>.</summary>
+/// <summary>The runbook's text on restarting nodes in batches, within the limits of the
+/// <see cref="RestartRule"/>.</summary>
 internal static class RestartText
 {
     public const string Question = "How many nodes may restart together?";
@@ -53,7 +54,8 @@ internal static class RestartText
             + $"{RollingText.Duration(request.Window)}. Keep every wait and every limit all the same.");
     }
 
-    /// <summary>The step that checks consensus and verification nodes again, as a fault may show only minutes after the first check; none if neither role restarts.</summary>
+    /// <summary>The step that checks consensus and verification nodes again, as a fault may show only minutes after the
+    /// first check; none if neither role restarts.</summary>
     private static SheetStep[] CheckAgain(FleetSchedule plan)
     {
         string[] roles = [.. ((Role[])[Role.Consensus, Role.Verification])

@@ -6,7 +6,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The times that a runbook allows an execution node to restart, get its state and catch up. They are the same as in an upgrade study.</summary>
+/// <summary>The times that a runbook allows an execution node to restart, get its state and catch up. They are the same
+/// as in an upgrade study.</summary>
 internal sealed class RestartTimes
 {
     /// <summary>The median downtime of a restart, which is the default of a scripted upgrade.</summary>
@@ -18,14 +19,16 @@ internal sealed class RestartTimes
     public RestartTimes(RunbookRequest request, SimDuration slower = default)
     {
         ProcessingSpec work = request.Processing;
-        // A node either loads its state at each start, or only connects to a ledger service that keeps it. That service must load the state after a rollback. The profile's times are taken at their 99th percentile.
+        // A node either loads its state at each start, or only connects to a ledger service that keeps it. That service
+        // must load the state after a rollback. The profile's times are taken at their 99th percentile.
         loading = request.LoadState ?? StudyNetwork.Long(work.ReachLedger);
         reloading = request.LoadState is null ? StudyNetwork.Long(work.LoadState) : SimDuration.Zero;
         view = request.Lengths.ViewTime;
         busyPerView = StudyNetwork.ExecutionTime(request.PipelineSpec.Workload, work, view) + slower;
     }
 
-    /// <summary>What a rollback adds to a restart: a ledger service loads the state, and the node executes the blocks that it missed meanwhile.</summary>
+    /// <summary>What a rollback adds to a restart: a ledger service loads the state, and the node executes the blocks
+    /// that it missed meanwhile.</summary>
     public SimDuration Reload => reloading + RoleWaves.Replay(reloading, busyPerView, view);
 
     /// <summary>The log-normal distribution of downtimes with a given median, as YAML for <c>operators</c>.</summary>

@@ -26,7 +26,8 @@ internal static class RollingDowngrade
         return new ExecutionTurns(restart, Plan: null) { Alone = Math.Max(0, ReceiptsPerSeal - trusted) };
     }
 
-    /// <summary>Three variants: the abandoned version has a random bug; one node has already diverged and is rolled back; and that node only gets the older version.</summary>
+    /// <summary>Three variants: the abandoned version has a random bug; one node has already diverged and is rolled
+    /// back; and that node only gets the older version.</summary>
     /// <param name="plan">The schedule, in simulated time.</param>
     public static IEnumerable<RunbookScenario> Variants(
         RunbookRequest request, RunbookScenario planned, FleetSchedule plan, SimDuration start)

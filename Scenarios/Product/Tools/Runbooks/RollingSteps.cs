@@ -3,7 +3,9 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The runbook's steps for execution nodes that take turns in a rolling upgrade or downgrade, and the checks before they leave a suspect version. A step has a name, who acts, the action, the command (or null), the expected result, and what to do otherwise.</summary>
+/// <summary>The runbook's steps for execution nodes that take turns in a rolling upgrade or downgrade, and the checks
+/// before they leave a suspect version. A step has a name, who acts, the action, the command (or null), the expected
+/// result, and what to do otherwise.</summary>
 internal static class RollingSteps
 {
     public const string CompareFirst = "First, which execution nodes have diverged?";
@@ -86,7 +88,8 @@ internal static class RollingSteps
             ],
         };
 
-    /// <summary>The step that confirms that the older version can run on this chain, which the simulation assumes.</summary>
+    /// <summary>The step that confirms that the older version can run on this chain, which the simulation
+    /// assumes.</summary>
     private static SheetStep ReleaseCheck(RunbookRequest request)
     {
         string protocol = request.Versions?.Protocol is { } known

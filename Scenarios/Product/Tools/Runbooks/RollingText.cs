@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The runbook's text on the execution nodes' turns in a rolling upgrade or downgrade. In an upgrade, each node runs for a while (the soak) before the next follows, and that time decides which bugs the plan finds.</summary>
+/// <summary>The runbook's text on the execution nodes' turns in a rolling upgrade or downgrade. In an upgrade, each
+/// node runs for a while (the soak) before the next follows, and that time decides which bugs the plan finds.</summary>
 internal static class RollingText
 {
     public const string Order = "In which order do execution nodes restart?";
@@ -26,7 +27,8 @@ internal static class RollingText
         if (WhyUnprotected(request.Inventory) is { } why) yield return ("Finding a bug may not prevent a halt", why);
     }
 
-    /// <summary>A share in percent, rounded up to two significant digits, so that it does not promise to find a rarer bug.</summary>
+    /// <summary>A share in percent, rounded up to two significant digits, so that it does not promise to find a rarer
+    /// bug.</summary>
     public static string Share(double share)
     {
         (decimal percent, decimal unit) = (100 * (decimal)share, 1);

@@ -7,7 +7,9 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The evidence page's sections with simulation results: how long the upgrade disrupts the network, whether nodes diverge, and how the plan's variants differ. A recovery "is over" if the network was back to normal before the runs ended.</summary>
+/// <summary>The evidence page's sections with simulation results: how long the upgrade disrupts the network, whether
+/// nodes diverge, and how the plan's variants differ. A recovery "is over" if the network was back to normal before the
+/// runs ended.</summary>
 /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first.</param>
 internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes)
 {

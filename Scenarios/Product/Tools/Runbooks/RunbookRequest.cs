@@ -6,7 +6,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The inputs of <c>flowsim brief</c>: the upgrade to plan and simulate. The command's options come first, then what follows from them (the schedule and versions), the methods that set options, and the values of the network profile.</summary>
+/// <summary>The inputs of <c>flowsim brief</c>: the upgrade to plan and simulate. The command's options come first,
+/// then what follows from them (the schedule and versions), the methods that set options, and the values of the network
+/// profile.</summary>
 /// <param name="Inventory">The nodes and their target version.</param>
 /// <param name="Strategy">The upgrade strategy.</param>
 /// <param name="Window">The time that operators have to restart their nodes.</param>
@@ -92,7 +94,8 @@ internal sealed record RunbookRequest(
         init;
     }
 
-    /// <summary>Whether the plan is an HCU in which execution nodes wait at the height while the verifiers upgrade.</summary>
+    /// <summary>Whether the plan is an HCU in which execution nodes wait at the height while the verifiers
+    /// upgrade.</summary>
     internal bool Drains => Strategy is ByHeight && Timing.Drains;
 
     /// <summary>Whether the runbook has the steps that prepare, restart and repair nodes; a spork's has not.</summary>

@@ -7,7 +7,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The runs of one runbook scenario, with the counts and times that the runbook reports. A run is stuck if it ends forked or halted. A node's start is manifest if the node then computed an incorrect result.</summary>
+/// <summary>The runs of one runbook scenario, with the counts and times that the runbook reports. A run is stuck if it
+/// ends forked or halted. A node's start is manifest if the node then computed an incorrect result.</summary>
 internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Measurement> Runs)
 {
     /// <summary>The number of runs in which finalization halted or the chain forked.</summary>
@@ -105,7 +106,8 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
         || RunStalls.FindAll(run).Any(stall => stall.Stage is StalledStage.Finalization && RunStalls.EndsRun(stall));
 
     /// <summary>The seconds of a run's longest stall of finalization; null without one.</summary>
-    /// <remarks>A measurement from a user's program has no stalls, only the metric of lost time, which leaves out a tolerance of 10 s.</remarks>
+    /// <remarks>A measurement from a user's program has no stalls, only the metric of lost time, which leaves out a
+    /// tolerance of 10 s.</remarks>
     private static double? PauseOf(Measurement run)
     {
         if (Longest([run], StalledStage.Finalization) is { } stall) return stall.Length.Seconds.Value;

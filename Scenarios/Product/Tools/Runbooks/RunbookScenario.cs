@@ -127,7 +127,8 @@ internal sealed record RunbookScenario(string Name, string If)
         bool IsNew(SemanticVersion version) =>
             isPreviousFaulty ? version.CompareTo(plan.Previous) != 0 : plan.IsLikeTarget(version);
 
-        // A simulated drain ignores nodes whose version is below the first image's. The runbook includes them, so they start on that image.
+        // A simulated drain ignores nodes whose version is below the first image's. The runbook includes them, so they
+        // start on that image.
         SemanticVersion FirstVersion(NodeSpec node) => Upgrade.Drain is not null && !Absent.Contains(node)
             && node.Role is Role.Execution or Role.Verification && inventory.Current(node).CompareTo(plan.Previous) < 0
             ? plan.Previous

@@ -4,7 +4,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The runbook's three sections for a stall or a failed node: what operators report, which repair fits each symptom, and the repair steps.</summary>
+/// <summary>The runbook's three sections for a stall or a failed node: what operators report, which repair fits each
+/// symptom, and the repair steps.</summary>
 internal static class StallSteps
 {
     public const string Question = "What if a node fails, or the network stalls?";

@@ -4,13 +4,15 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The runbook's sentences on stopping a working node: when the <see cref="RestartRule"/> allows it, and what happens if the node is indispensable, meaning that its role cannot work without it.</summary>
+/// <summary>The runbook's sentences on stopping a working node: when the <see cref="RestartRule"/> allows it, and what
+/// happens if the node is indispensable, meaning that its role cannot work without it.</summary>
 internal static class StopText
 {
     /// <summary>The roles whose nodes a backup stops.</summary>
     private static readonly Role[] BackedUp = [Role.Execution, Role.Verification];
 
-    /// <summary>The condition for stopping working nodes of a role, such as "A working execution node stops only while two others work."</summary>
+    /// <summary>The condition for stopping working nodes of a role, such as "A working execution node stops only while
+    /// two others work."</summary>
     public static string Condition(RestartRule rule, Role role) =>
         Limit(rule, role) + (role == Role.Consensus ? Keys(rule) : "");
 
@@ -22,7 +24,8 @@ internal static class StopText
     /// <summary>What opens a runbook if a step stops a node that its role cannot spare; otherwise empty.</summary>
     public static string Warning(RunbookRequest request) => RestartWarning(request) + BackupWarning(request);
 
-    /// <summary>A summary line on the indispensable nodes that only a repair would restart; empty if there are none.</summary>
+    /// <summary>A summary line on the indispensable nodes that only a repair would restart; empty if there are
+    /// none.</summary>
     public static IEnumerable<(string Name, string Text)> OfRepairs(RunbookRequest request)
     {
         if (!request.HasNodeSteps) yield break;

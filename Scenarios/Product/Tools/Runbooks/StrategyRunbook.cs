@@ -19,7 +19,9 @@ internal sealed record OperatorTask(string Nodes, IReadOnlyList<Role> Roles, str
 }
 
 /// <summary>
-/// An upgrade strategy as <c>flowsim brief</c> plans it: it supplies the restart schedule, the runbook's texts and the scenarios to simulate. The protected members help to build those. To add one, derive a class and list it in <see cref="All"/>.
+/// An upgrade strategy as <c>flowsim brief</c> plans it: it supplies the restart schedule, the runbook's texts and the
+/// scenarios to simulate. The protected members help to build those. To add one, derive a class and list it in
+/// <see cref="All"/>.
 /// </summary>
 /// <param name="name">The strategy's name in scenarios.</param>
 /// <param name="moment">The name of the reference time, such as <c>the height</c>, from which all times are measured.
@@ -104,7 +106,8 @@ internal abstract class StrategyRunbook(string name, string moment)
         return new FleetSchedule(inventory, inventory.CommonVersion, [.. steps]);
     }
 
-    /// <summary>How the strategy compresses time in its scenarios; null if it cannot, so that a long window is simulated as a short one (<see cref="RunbookRequest.Rehearsed"/>).</summary>
+    /// <summary>How the strategy compresses time in its scenarios; null if it cannot, so that a long window is
+    /// simulated as a short one (<see cref="RunbookRequest.Rehearsed"/>).</summary>
     internal virtual BriefClock? ClockFor(RunbookRequest request) => null;
 
     /// <summary>

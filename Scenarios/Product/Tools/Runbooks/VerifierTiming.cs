@@ -14,7 +14,8 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     /// <summary>The default waits of a drain, as for the scenario key <c>drain</c>.</summary>
     public static readonly Upgrades.Drain DrainTimes = DrainFormat.Key.Read(Yaml.Mapping())!.Spec;
 
-    /// <summary>The drain: execution nodes wait at the height, and verifiers restart once the last old block is sealed.</summary>
+    /// <summary>The drain: execution nodes wait at the height, and verifiers restart once the last old block is
+    /// sealed.</summary>
     public static readonly VerifierTiming Drain = new("drain", SimDuration.Zero, DrainTimes.Window) { Drains = true };
 
     private static readonly SimDuration Burst = SimDuration.FromSeconds(10);
@@ -31,7 +32,8 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     /// </summary>
     public bool IsScripted => Drains || Before + After <= Burst;
 
-    /// <summary>Whether this is the <see cref="Drain"/>, whose period begins at that seal instead of at the height.</summary>
+    /// <summary>Whether this is the <see cref="Drain"/>, whose period begins at that seal instead of at the
+    /// height.</summary>
     public bool Drains { get; private init; }
 
     /// <summary>The timing in words, such as <c>within 10 s after the height</c>.</summary>

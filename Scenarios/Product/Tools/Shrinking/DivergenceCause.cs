@@ -6,7 +6,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Shrinking;
 
-/// <summary>Why a node diverged, in terms that are independent of the network's size, so that the shrinker can keep the cause.</summary>
+/// <summary>Why a node diverged, in terms that are independent of the network's size, so that the shrinker can keep the
+/// cause.</summary>
 /// <param name="Kind">The event that led to it, such as an upgrade, a restart or a restore.</param>
 /// <param name="Group">Whether its image is new, and whether its execution state predates the activation.</param>
 internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Group)

@@ -4,7 +4,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Shrinking;
 
-/// <summary>The shrinker's reductions; each lists smaller candidate scenarios. They select YAML nodes by regular expressions on paths such as <c>/faults[]/crash/count</c>, where <c>[]</c> is any item of a list.</summary>
+/// <summary>The shrinker's reductions; each lists smaller candidate scenarios. They select YAML nodes by regular
+/// expressions on paths such as <c>/faults[]/crash/count</c>, where <c>[]</c> is any item of a list.</summary>
 internal static class Reductions
 {
     /// <summary>
@@ -14,7 +15,8 @@ internal static class Reductions
         @"^/((faults|liars|set-config)\[\]|outages|upgrade|(parameters|network|processing)/[^/]+|sets\[\]/(?!name)[^/]+"
         + @"|pipeline/(behaviours\[\]|switches/[^/]+)|protocol/(governance|members)\[\])$");
 
-    /// <summary>Matches the paths that are never removed: node counts, limits on a node selection, and the parameter set, whose name identifies the run.</summary>
+    /// <summary>Matches the paths that are never removed: node counts, limits on a node selection, and the parameter
+    /// set, whose name identifies the run.</summary>
     private static readonly Regex Unremovable =
         new(@"^/nodes|/(role|region|operator|count|share)$|^/sets(\[\]|\[\]/name)?$");
 

@@ -36,7 +36,8 @@ internal static class ShrinkInput
         YamlMapping written = SweepLines.SpeltOut(LoneVariant.Build(file, scenario), scenario);
         if (arm is not null) written = ExtractArm(written, arm);
         YamlMapping source = arm is null ? LoneScenario.Read(file, scenario) : written;
-        // An extracted arm has only one set. The run's set also gets the overrides of its variant, and its edited lists.
+        // An extracted arm has only one set. The run's set also gets the overrides of its variant, and its edited
+        // lists.
         WrittenSet ownSet = ScenarioFormat.Section.Read(source).Sets
             .First(candidate => arm is not null || candidate.Name == run.Set.Name);
         WrittenSet set = Overrides.Under(ownSet, scenario.VariantLayers.Above).Overridden(run.Set.EditedLists!);
@@ -58,7 +59,8 @@ internal static class ShrinkInput
             .With("expect", Expectations(written.Find("expect"), set.Name).Where(mapping => CanMeasure(run, mapping)));
     }
 
-    /// <summary>Adds the scenario's divergence window explicitly, if an expectation needs it and the run alone would derive another one.</summary>
+    /// <summary>Adds the scenario's divergence window explicitly, if an expectation needs it and the run alone would
+    /// derive another one.</summary>
     private static YamlMapping WithSharedWindow(YamlMapping written, PlannedRun run)
     {
         Scenario scenario = run.Scenario;
@@ -72,7 +74,8 @@ internal static class ShrinkInput
             : written.With(DivergenceWindowFormat.Key.Key, DivergenceWindowFormat.Written(shared));
     }
 
-    /// <summary>Whether the run has an expectation's metric. If not, the expectation is meant for other sets, and would make the standalone scenario invalid.</summary>
+    /// <summary>Whether the run has an expectation's metric. If not, the expectation is meant for other sets, and would
+    /// make the standalone scenario invalid.</summary>
     private static bool CanMeasure(PlannedRun run, YamlMapping expectation) =>
         MetricCatalogue.Lacking(ExpectationFormat.Section.Read(expectation).Limit.Metric, run.Spec) is null;
 

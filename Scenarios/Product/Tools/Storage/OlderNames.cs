@@ -7,7 +7,10 @@ using FlowSim.Scenarios.Regression;
 namespace FlowSim.Scenarios.Storage;
 
 /// <summary>Finds the scenario, set and seed of runs cached by another FlowSim build.</summary>
-/// <remarks>A record has only an id, the hash of its inputs, and so needs a name (a <see cref="RunKey"/>) from elsewhere. The constructor first looks up a run's trace digest in exported tables and baseline files. It then reads the run names that builds store, and the stored plans. Last, it matches run ids with the runs that scenario files plan.</remarks>
+/// <remarks>A record has only an id, the hash of its inputs, and so needs a name (a <see cref="RunKey"/>) from
+/// elsewhere. The constructor first looks up a run's trace digest in exported tables and baseline files. It then reads
+/// the run names that builds store, and the stored plans. Last, it matches run ids with the runs that scenario files
+/// plan.</remarks>
 internal sealed class OlderNames
 {
     private readonly string results;
@@ -84,7 +87,8 @@ internal sealed class OlderNames
         }
     }
 
-    /// <summary>A run's sort key: its set's position in the scenario. Sets that the file no longer has come last.</summary>
+    /// <summary>A run's sort key: its set's position in the scenario. Sets that the file no longer has come
+    /// last.</summary>
     private (bool IsGone, int Index) PositionOf(RunKey run)
     {
         int position = ScenarioOf(run.Scenario)?.Sets.Select(set => set.Name).ToList().IndexOf(run.Set) ?? -1;

@@ -22,7 +22,8 @@ internal sealed class OlderRuns(string results, TextWriter output, TextWriter er
         foreach (StoredVersion version in StoredVersion.All(stored, sources, names))
         {
             reports.Write(version);
-            // If the build stored no plans, store the one that was just recovered, unless its runs were matched only by name, which is not certain enough.
+            // If the build stored no plans, store the one that was just recovered, unless its runs were matched only by
+            // name, which is not certain enough.
             bool storesPlan = OldPlanning.StoredNoPlans && !OldPlanning.HasUnknownRunIds;
             if (storesPlan && version.Scenario?.PlanToStore(names) is { } plan)
                 new PlanFiles(results, build).Write(plan);
@@ -35,7 +36,8 @@ internal sealed class OlderRuns(string results, TextWriter output, TextWriter er
         return reports.HasFailed ? ExitCode.InputOutputFailure : ExitCode.Ok;
     });
 
-    /// <summary>A build's runs whose scenario, set and seed are known, from the likeliest version of each scenario.</summary>
+    /// <summary>A build's runs whose scenario, set and seed are known, from the likeliest version of each
+    /// scenario.</summary>
     internal Measurement[] Named(string build, IReadOnlyList<StoredFile> files) => Read(build, files, stored =>
     {
         StoredScenarioFiles sources = new(results, stored, Source);
@@ -43,7 +45,8 @@ internal sealed class OlderRuns(string results, TextWriter output, TextWriter er
             .Where(version => version.Number == 1).SelectMany(version => version.Runs).ToArray();
     });
 
-    /// <summary>Loads a build's runs and passes them to a function, during which scenario files are planned by the rules of that build's release.</summary>
+    /// <summary>Loads a build's runs and passes them to a function, during which scenario files are planned by the
+    /// rules of that build's release.</summary>
     private T Read<T>(string build, IReadOnlyList<StoredFile> files, Func<StoredBuild, T> use)
     {
         StoredBuild stored = new(results, build, files, error);

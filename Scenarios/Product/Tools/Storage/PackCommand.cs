@@ -20,7 +20,8 @@ internal sealed class PackCommand(string file, string results, TextWriter output
 {
     private readonly RecordStore store = RecordStore.In(results, line => error.Write(line + "\n"));
 
-    /// <summary>Finds the runs that the file and its <c>tune</c> searches plan, and zips the cached ones with the inputs, the runs' names and the plans.</summary>
+    /// <summary>Finds the runs that the file and its <c>tune</c> searches plan, and zips the cached ones with the
+    /// inputs, the runs' names and the plans.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     /// <exception cref="ScenarioException">There is nothing to pack, or the destination is invalid.</exception>
     public int Run(string zip)

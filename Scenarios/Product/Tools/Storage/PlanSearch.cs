@@ -4,16 +4,19 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Storage;
 
-/// <summary>Finds the plans behind another build's runs of a scenario. The scenario may have been edited between runs, so each call yields one version of it.</summary>
-/// <remarks>A candidate is a stored plan, or a scenario file that is planned again. It covers the runs whose trace digests it has.</remarks>
+/// <summary>Finds the plans behind another build's runs of a scenario. The scenario may have been edited between runs,
+/// so each call yields one version of it.</summary>
+/// <remarks>A candidate is a stored plan, or a scenario file that is planned again. It covers the runs whose trace
+/// digests it has.</remarks>
 internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, OlderNames names, string name)
 {
     private readonly HashSet<string?> usedFiles = [];
     private readonly List<StoredPlan> plans = [.. build.Plans.Where(plan => plan.Name == name)];
 
     /// <summary>
-    /// The likeliest remaining version that has some of the runs; null if none does. A later candidate replaces the best
-    /// only if it covers the same runs and more. A rare-cause study's stored strata are never replaced by newly planned ones.
+    /// The likeliest remaining version that has some of the runs; null if none does. A later candidate replaces the
+    /// best only if it covers the same runs and more. A rare-cause study's stored strata are never replaced by newly
+    /// planned ones.
     /// </summary>
     /// <param name="named">Stored runs of the scenario, in the base case and in any variants.</param>
     public StoredScenario? Next(IReadOnlyList<Measurement> named)

@@ -5,7 +5,8 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Storage;
 
-/// <summary>The <c>records</c> command: lists a results folder's cached runs by build, and prunes unused ones.</summary>
+/// <summary>The <c>records</c> command: lists a results folder's cached runs by build, and prunes unused
+/// ones.</summary>
 /// <param name="keep">Fingerprint prefixes of the builds to keep, besides this one.</param>
 /// <param name="output">Receives the table.</param>
 /// <param name="error">Receives errors.</param>

@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Storage;
 
-/// <summary>What one FlowSim build has cached in a results folder: run records, invariant violations and plans.</summary>
+/// <summary>What one FlowSim build has cached in a results folder: run records, invariant violations and
+/// plans.</summary>
 internal sealed class StoredBuild
 {
     private readonly Dictionary<UInt128, RunRecord> records = [];
@@ -36,7 +37,8 @@ internal sealed class StoredBuild
         foreach (RunRecord record in Records) records[RunId.Short(record.Id)] = record;
         foreach (string path in new PlanFiles(results, hash).Paths)
             AddPlans(path, () => [StoredPlan.Read(File.ReadAllBytes(path))], error);
-        // Take the latest shard files first. Reading one updates its date, so sort by the attempt number in its name: the longer name first, and then the higher.
+        // Take the latest shard files first. Reading one updates its date, so sort by the attempt number in its name:
+        // the longer name first, and then the higher.
         foreach (ShardFile shard in files.Where(file => !file.IsNewer).Select(file => ShardFile.At(file.Path))
             .OfType<ShardFile>().OrderByDescending(shard => shard.Path.Length)
             .ThenByDescending(shard => shard.Path, StringComparer.Ordinal))
@@ -75,7 +77,8 @@ internal sealed class StoredBuild
         from checksInvariants in (bool[])[true, false]
         select RunId.Short(RunId.Recorded(Hash, asked, checksInvariants));
 
-    /// <summary>Adds a file's plans. Each shard stores a part of a plan, and parts with the same key are merged.</summary>
+    /// <summary>Adds a file's plans. Each shard stores a part of a plan, and parts with the same key are
+    /// merged.</summary>
     private void AddPlans(string path, Func<IEnumerable<StoredPlan>> read, TextWriter error)
     {
         try

@@ -10,7 +10,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Storage;
 
 /// <summary>Prints and writes the reports on runs cached by another FlowSim build.</summary>
-/// <remarks>Each scenario and variant gets tables of the runs known to belong to it. A scenario whose plan is stored, or whose file matches the runs, also gets the reports that <c>run</c> writes. Each report lists its gaps (<see cref="NotStored"/>): what that build did not store.</remarks>
+/// <remarks>Each scenario and variant gets tables of the runs known to belong to it. A scenario whose plan is stored,
+/// or whose file matches the runs, also gets the reports that <c>run</c> writes. Each report lists its gaps
+/// (<see cref="NotStored"/>): what that build did not store.</remarks>
 /// <param name="names">The scenario, set and seed of the build's runs.</param>
 /// <param name="output">Receives the printed reports.</param>
 /// <param name="error">Receives write errors.</param>

@@ -121,11 +121,13 @@ internal sealed class StoredScenario
 
     private Scenario BaseCase => variants[0];
 
-    /// <summary>Whether the base case lists a variant as a condition, as a challenge, or as a condition under one.</summary>
+    /// <summary>Whether the base case lists a variant as a condition, as a challenge, or as a condition under
+    /// one.</summary>
     private bool IsListed(Scenario scenario) => BaseCase.Conditions.Concat(BaseCase.Challenge)
         .Concat(BaseCase.Challenge.SelectMany(scenario.Chances.VariantsUnder)).Contains(scenario.Variant);
 
-    /// <summary>The stored run that this scenario would plan for a key whose seed it does not list; null for none.</summary>
+    /// <summary>The stored run that this scenario would plan for a key whose seed it does not list; null for
+    /// none.</summary>
     private Measurement? UnderOtherSeed(RunKey key)
     {
         Scenario? scenario = Array.Find(variants, variant => variant.Name == key.Scenario);

@@ -5,7 +5,8 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Storage;
 
-/// <summary>The scenario files that another build's runs may come from, read as that build planned them. The likeliest are the owners of the results folder; copies that commands wrote, and nearby YAML files, follow.</summary>
+/// <summary>The scenario files that another build's runs may come from, read as that build planned them. The likeliest
+/// are the owners of the results folder; copies that commands wrote, and nearby YAML files, follow.</summary>
 internal sealed class StoredScenarioFiles
 {
     private readonly string results, hash;

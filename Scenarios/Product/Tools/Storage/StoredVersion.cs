@@ -9,7 +9,8 @@ namespace FlowSim.Scenarios.Storage;
 /// <param name="Number">1 for the version that is most likely meant, then 2 and so on.</param>
 internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenario, int Number)
 {
-    /// <summary>Whether the answer is printed. A version that no file has any more only gets report files, unless it is the first.</summary>
+    /// <summary>Whether the answer is printed. A version that no file has any more only gets report files, unless it is
+    /// the first.</summary>
     public bool IsReported => Number == 1 || Scenario is null || Scenario.Source is not null;
 
     /// <summary>The versions of every scenario that has identified runs.</summary>

@@ -4,7 +4,9 @@ namespace FlowSim.Scenarios.Tuning;
 /// Searches for parameter sets to propose: first varying only node flags, then also the constants that only a flow-go
 /// release can change.
 /// </summary>
-/// <remarks>Each of the two searches is a track, which gets trials in proportion to its parameters. The flags-only track keeps every constant at the value of the reference set (the scenario's first). Its proposals are found separately, never by taking the flags of a set that also changes a constant.</remarks>
+/// <remarks>Each of the two searches is a track, which gets trials in proportion to its parameters. The flags-only
+/// track keeps every constant at the value of the reference set (the scenario's first). Its proposals are found
+/// separately, never by taking the flags of a set that also changes a constant.</remarks>
 internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
 {
     private readonly TuneBudget budget = new(tuned.Scenario);

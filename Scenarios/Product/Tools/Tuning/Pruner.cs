@@ -74,7 +74,8 @@ internal sealed class Pruner(Point reference, IReadOnlyList<int> order, Predicat
             || Differences(set, other).Any(gain => gain.Mean > Math.Clamp(2 * gain.Error, 1, noise));
     }
 
-    /// <summary>By how many equivalence margins a set is better than another, per metric and condition: the weighted mean, and its standard error.</summary>
+    /// <summary>By how many equivalence margins a set is better than another, per metric and condition: the weighted
+    /// mean, and its standard error.</summary>
     private IEnumerable<(double Mean, double Error)> Differences(Point set, Point other)
     {
         (IReadOnlyList<Trial> ownTrials, IReadOnlyList<Trial> others) = (TrialsOf(set), TrialsOf(other));

@@ -101,7 +101,8 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         };
     }
 
-    /// <summary>If no candidate of the search changed any run, reports that instead of the single proposals that changed none.</summary>
+    /// <summary>If no candidate of the search changed any run, reports that instead of the single proposals that
+    /// changed none.</summary>
     private UnchangedRuns WithSearch(UnchangedRuns confirmed, Scenario scenario)
     {
         if (Log.UnchangedSeeds is not { } seeds) return confirmed;
@@ -132,7 +133,8 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         AtRangeEnd = PointOf(set.Name) is { } point ? tuned.NamesAtEnds(point) : [],
     };
 
-    /// <summary>The time by which the shortest timeout exceeds the longest view, if that is too short for a proposal to arrive; otherwise null.</summary>
+    /// <summary>The time by which the shortest timeout exceeds the longest view, if that is too short for a proposal to
+    /// arrive; otherwise null.</summary>
     private static TimeoutHeadroom? FindLowHeadroom(Parameters parameters)
     {
         if (parameters.CruiseControl is not { Enabled: true } cruise) return null;

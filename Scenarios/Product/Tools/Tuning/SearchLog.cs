@@ -6,7 +6,8 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Tuning;
 
-/// <summary>The runs of all phases of a <c>tune</c> search, as rows of <c>all-runs.csv</c>, with a factor column for each tuned parameter.</summary>
+/// <summary>The runs of all phases of a <c>tune</c> search, as rows of <c>all-runs.csv</c>, with a factor column for
+/// each tuned parameter.</summary>
 internal sealed class SearchLog(TunedScenario tuned)
 {
     private const string Searching = "search";
@@ -19,7 +20,8 @@ internal sealed class SearchLog(TunedScenario tuned)
     /// <summary>Each run once, in the first stage that used it.</summary>
     public IReadOnlyList<RunRow> Rows => [.. rows.DistinctBy(row => row.Key)];
 
-    /// <summary>If all candidates gave identical traces, the number of seeds on which they were compared; otherwise null.</summary>
+    /// <summary>If all candidates gave identical traces, the number of seeds on which they were compared; otherwise
+    /// null.</summary>
     public int? UnchangedSeeds
     {
         get
@@ -63,7 +65,8 @@ internal sealed class SearchLog(TunedScenario tuned)
     private FactorLevel[] LevelsOf(ParameterSet set) => [.. tuned.Scenario.Tune!.Ranges.Select(range =>
         RunRows.Level(range.Name, (range with { To = null }).ValueIn(set)))];
 
-    /// <summary>The name of one of the file's sets, or else "tried-1", "tried-2" and so on for each distinct candidate.</summary>
+    /// <summary>The name of one of the file's sets, or else "tried-1", "tried-2" and so on for each distinct
+    /// candidate.</summary>
     private string NameOf(ParameterSet set, FactorLevel[] levels)
     {
         if (tuned.Scenario.Sets.Any(parameterSet => parameterSet.Name == set.Name)) return set.Name;

@@ -1,7 +1,8 @@
 namespace FlowSim.Scenarios.Watching;
 
 /// <summary>Carries the live page's edits over to a changed version of their scenario.</summary>
-/// <remarks>The candidate is the parameter set being edited, and its base is the set from which it started. Pins are earlier candidates, kept for comparison.</remarks>
+/// <remarks>The candidate is the parameter set being edited, and its base is the set from which it started. Pins are
+/// earlier candidates, kept for comparison.</remarks>
 /// <param name="notices">Receives a sentence on each edit that had to change.</param>
 internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
 {
@@ -26,7 +27,8 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
         return named;
     }
 
-    /// <summary>Gives each pin that the file makes invalid its error. Such a pin returns once the file allows it.</summary>
+    /// <summary>Gives each pin that the file makes invalid its error. Such a pin returns once the file allows
+    /// it.</summary>
     private LiveEdits CheckPins(LiveEdits edits)
     {
         NamedSet[] pins = [.. edits.Pins.Select(pin => pin with { Problem = null })];
@@ -65,7 +67,8 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
         return edits with { From = found.Name };
     }
 
-    /// <summary>Moves each entered value to the new scenario's control for the same input. Controls are matched by anchor, which stays the same if a fault moves within its list; one with the same ID too is preferred.</summary>
+    /// <summary>Moves each entered value to the new scenario's control for the same input. Controls are matched by
+    /// anchor, which stays the same if a fault moves within its list; one with the same ID too is preferred.</summary>
     private LiveEdits BindValues(LiveEdits edits)
     {
         List<ControlValue> values = [];

@@ -6,7 +6,8 @@ using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The live page's controls that every scenario has, whatever its file contains: the number of seeds, nodes that are always offline, and latency that is always added. The last two edit the scenario's faults.</summary>
+/// <summary>The live page's controls that every scenario has, whatever its file contains: the number of seeds, nodes
+/// that are always offline, and latency that is always added. The last two edit the scenario's faults.</summary>
 /// <param name="swept">The inputs that a sweep or a map varies.</param>
 internal sealed class EnvironmentControls(NamedSet[] sets, InputPath[] swept)
 {

@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>Gives an input of the environment, such as a network delay, one value in a scenario and in all its parameter sets: it writes the value to the scenario, and removes the sets' overrides.</summary>
+/// <summary>Gives an input of the environment, such as a network delay, one value in a scenario and in all its
+/// parameter sets: it writes the value to the scenario, and removes the sets' overrides.</summary>
 internal static class EnvironmentEdit
 {
     /// <param name="value">Null removes the input.</param>
@@ -18,7 +19,8 @@ internal static class EnvironmentEdit
         {
             if (input.WrittenIn(set) is not null)
                 set = set.With(input.Root.Key, Prune(input.Put(set, null).Find(input.Root.Key)!));
-            // The set must now inherit the value. It does not if it replaces the whole section, as a constant replaces a distribution.
+            // The set must now inherit the value. It does not if it replaces the whole section, as a constant replaces
+            // a distribution.
             YamlMapping setSection = new SectionReader(set).Only([input.Root]);
             if (TextIn(Overrides.Merged(shared, setSection)) == TextIn(shared)) return set;
             throw new ScenarioException($"set '{NameOf(set)}' replaces the section that has this value");
@@ -34,7 +36,8 @@ internal static class EnvironmentEdit
 
     public static string NameOf(YamlMapping layer) => FlowText.Inner(layer.Find("name")!);
 
-    /// <summary>Writes the value into the scenario's entry, and into that of each set with a list of its own, as a sweep does.</summary>
+    /// <summary>Writes the value into the scenario's entry, and into that of each set with a list of its own, as a
+    /// sweep does.</summary>
     private static YamlMapping PutInEntry(YamlMapping scenario, EntryKey entry, YamlNode value)
     {
         bool isShared = entry.EntryIn(scenario) is not null;

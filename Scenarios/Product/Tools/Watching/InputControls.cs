@@ -8,8 +8,11 @@ using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>Creates a scenario's controls for the live page: the usual ones, and one for every input that its file contains. A control is a slider or field, and its stops are the slider's positions.</summary>
-/// <remarks>An input is written in a layer: the scenario itself, a set or a condition. A control of the environment changes all sets, one of a set changes only the candidate (the set being edited), and one of a condition changes that condition. A study is an <c>upgrade-study</c>.</remarks>
+/// <summary>Creates a scenario's controls for the live page: the usual ones, and one for every input that its file
+/// contains. A control is a slider or field, and its stops are the slider's positions.</summary>
+/// <remarks>An input is written in a layer: the scenario itself, a set or a condition. A control of the environment
+/// changes all sets, one of a set changes only the candidate (the set being edited), and one of a condition changes
+/// that condition. A study is an <c>upgrade-study</c>.</remarks>
 /// <param name="addsSets">Whether edits add a set; otherwise those of a study change the scenario.</param>
 internal sealed class InputControls(YamlMapping written, Scenario scenario, NamedSet[] sets, bool addsSets)
 {
@@ -100,7 +103,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         static bool IsAccess(NodeSpec node) => node.Role == Role.Access;
     }
 
-    /// <summary>Whether another control edits a key of a fault: the offline or delay control, or the control for a count where this key is the share, or the reverse.</summary>
+    /// <summary>Whether another control edits a key of a fault: the offline or delay control, or the control for a
+    /// count where this key is the share, or the reverse.</summary>
     private bool IsCovered(EntryKey? key) => key?.EntryIn(written) is not null
         && (LastingFault.Offline.IsAt(key, written) || LastingFault.Delay.IsAt(key, written)
             || (key is { IsSize: true, IsFault: true } && key.ValueIn(written) is null));

@@ -4,8 +4,11 @@ using static FlowSim.Scenarios.Watching.EnvironmentEdit;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>A fault that lasts the whole run, and that a control of the live page adds, changes or removes in all sets.</summary>
-/// <remarks>A layer is the YAML of a scenario, set or variant. It has its own <c>faults</c> list, or overrides single values of the scenario's by a path such as <c>faults.crash.share</c>. Such a path counts entries, so it must be updated when one is added or removed.</remarks>
+/// <summary>A fault that lasts the whole run, and that a control of the live page adds, changes or removes in all
+/// sets.</summary>
+/// <remarks>A layer is the YAML of a scenario, set or variant. It has its own <c>faults</c> list, or overrides single
+/// values of the scenario's by a path such as <c>faults.crash.share</c>. Such a path counts entries, so it must be
+/// updated when one is added or removed.</remarks>
 /// <param name="Kind">The fault's key in an entry of <c>faults</c>.</param>
 /// <param name="Matches">Whether the control can express a fault, given parsed and as the YAML under that key.</param>
 internal sealed record LastingFault(string Kind, Func<WrittenFault, YamlMapping, bool> Matches)
@@ -39,7 +42,8 @@ internal sealed record LastingFault(string Kind, Func<WrittenFault, YamlMapping,
         ? FlowText.Inner(Yaml.List(EntryIn(set))) != FlowText.Inner(Yaml.List(EntryIn(scenario)))
         : ListEdits.In(set).Any(edit => IsAt(edit.Key, scenario));
 
-    /// <summary>Whether this fault has different positions among the faults of its kind in different sets. The position seeds the choice of nodes, so the sets would get different ones.</summary>
+    /// <summary>Whether this fault has different positions among the faults of its kind in different sets. The position
+    /// seeds the choice of nodes, so the sets would get different ones.</summary>
     public bool IsDrawnDifferently(YamlMapping scenario) => LiveControl.Entries(scenario.Find("sets"))
         .OfType<YamlMapping>().Where(HasList).Append(scenario)
         .Select(layer => ListOf(layer).TakeWhile(entry => !ReferenceEquals(entry, EntryIn(layer)))

@@ -14,7 +14,8 @@ namespace FlowSim.Scenarios.Watching;
 /// <param name="Own">The name and keys of the set that the controls show.</param>
 internal sealed record ControlSource(YamlMapping Written, Scenario Scenario, ParameterSet Set, NamedSet Own)
 {
-    /// <summary>The YAML that is simulated. Unlike <see cref="Written"/>, it includes the faults that controls added or removed, so a fault's position in it may differ from that in the file.</summary>
+    /// <summary>The YAML that is simulated. Unlike <see cref="Written"/>, it includes the faults that controls added or
+    /// removed, so a fault's position in it may differ from that in the file.</summary>
     public YamlMapping Final { get; init; } = Written;
 }
 
@@ -37,7 +38,8 @@ internal sealed record LiveControl(
     /// <summary>Whether it may add or remove an entry of <c>faults</c>.</summary>
     public bool AddsFault { get; init; }
 
-    /// <summary>Identifies the control across versions of the file. For a fault's value, it describes the fault, whereas the ID has the fault's position.</summary>
+    /// <summary>Identifies the control across versions of the file. For a fault's value, it describes the fault,
+    /// whereas the ID has the fault's position.</summary>
     public string Anchor { get; init; } = Id;
 
     /// <summary>Slider positions in ascending order; empty for no slider.</summary>

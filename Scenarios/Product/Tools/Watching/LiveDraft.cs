@@ -16,7 +16,8 @@ internal sealed record NamedSet(string Name, YamlMapping Keys)
     /// <summary>Each value with its input's label, as in <c>KP 1, KD 2</c>.</summary>
     public string ValuesText => string.Join(", ", Keys.Entries.SelectMany(entry => Words(entry.Key.Text, entry.Value)));
 
-    /// <summary>For a pin (a set that the user keeps for comparison), why it is invalid in the present file; null if it is valid.</summary>
+    /// <summary>For a pin (a set that the user keeps for comparison), why it is invalid in the present file; null if it
+    /// is valid.</summary>
     public string? Problem { get; init; }
 
     public bool HasName(string? name) => Name == name;
@@ -49,7 +50,8 @@ internal sealed record LiveDraft(
     /// <summary>Notes to show on the page, except the planner's notes that the unedited file also produces.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>The repetition on fresh seeds that this draft shows; null if it has the seeds of the file or of the control.</summary>
+    /// <summary>The repetition on fresh seeds that this draft shows; null if it has the seeds of the file or of the
+    /// control.</summary>
     public SeedConfirmation? Confirmation { get; init; }
 
     /// <summary>A hash of what decides the verdict: the runs, whatever their sets are called, and the criteria.

@@ -18,12 +18,14 @@ internal sealed record SeedConfirmation(ulong FirstSeed, int Count, string Input
 /// <summary>An undo point: the edits before an action that discarded some, and what it discarded, in words.</summary>
 internal sealed record DiscardedEdits(string What, LiveEdits Edits);
 
-/// <summary>All edits made to one scenario on the live page. The controls turn one parameter set, the base, into a new one, the candidate. Pinning a candidate keeps it in the comparison.</summary>
+/// <summary>All edits made to one scenario on the live page. The controls turn one parameter set, the base, into a new
+/// one, the candidate. Pinning a candidate keeps it in the comparison.</summary>
 internal sealed record LiveEdits
 {
     private const int MaxUndos = 20;
 
-    /// <summary>A hash of the scenario, by which these edits follow it if it is renamed (<see cref="ScenarioRenaming.Contents"/>).</summary>
+    /// <summary>A hash of the scenario, by which these edits follow it if it is renamed
+    /// (<see cref="ScenarioRenaming.Contents"/>).</summary>
     public string? Content { get; init; }
 
     /// <summary>The changed controls, most recent last.</summary>

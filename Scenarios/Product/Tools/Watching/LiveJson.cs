@@ -6,7 +6,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>Serializes the state of a <c>watch</c> session for live.js, whose JSDoc types describe the fields.</summary>
+/// <summary>Serializes the state of a <c>watch</c> session for live.js, whose JSDoc types describe the
+/// fields.</summary>
 internal static class LiveJson
 {
     /// <param name="drawn">The result revision that the browser already has, which is not resent.</param>
@@ -73,7 +74,8 @@ internal static class LiveJson
             + CommandHint.SeedsOption(draft.File.SeedCount);
     }
 
-    /// <summary>Notices on pinned sets and on a confirmation that the session keeps, but that do not apply at present.</summary>
+    /// <summary>Notices on pinned sets and on a confirmation that the session keeps, but that do not apply at
+    /// present.</summary>
     private static IEnumerable<string> Suspended(LiveState state)
     {
         foreach (NamedSet pin in state.Edits.Pins.Where(pin => pin.Problem is not null))

@@ -73,7 +73,8 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
         }
     }
 
-    /// <summary>The fields of a change; null if the body has unknown, repeated or long ones, or control characters.</summary>
+    /// <summary>The fields of a change; null if the body has unknown, repeated or long ones, or control
+    /// characters.</summary>
     private static Dictionary<string, string>? Fields(byte[] body)
     {
         try

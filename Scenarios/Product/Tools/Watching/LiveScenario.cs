@@ -7,7 +7,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Watching;
 
 /// <summary>A scenario of the watched file, and the drafts (edited copies) made from it on the live page.</summary>
-/// <remarks>The controls turn one parameter set, the base, into a candidate, which a draft adds to the file's sets, together with the pins (earlier candidates). Every draft is written as YAML and parsed again, so the download always matches the screen.</remarks>
+/// <remarks>The controls turn one parameter set, the base, into a candidate, which a draft adds to the file's sets,
+/// together with the pins (earlier candidates). Every draft is written as YAML and parsed again, so the download always
+/// matches the screen.</remarks>
 internal sealed class LiveScenario
 {
     public const string BaselineMoved = "This changes the schedule or window that all sets share. They are all "
@@ -108,7 +110,8 @@ internal sealed class LiveScenario
         .Select(i => i == 1 ? wanted : FormattableString.Invariant($"{wanted}-{i}"))
         .First(name => !sets.Concat(edits.Pins).Any(set => set.HasName(name)));
 
-    /// <summary>A name for a new pin: its changes, such as "KI=0.06", if they make a short and valid name; otherwise "pin-1" and so on.</summary>
+    /// <summary>A name for a new pin: its changes, such as "KI=0.06", if they make a short and valid name; otherwise
+    /// "pin-1" and so on.</summary>
     public string NameCandidate(LiveEdits edits, LiveDraft draft)
     {
         IEnumerable<string> changes =
@@ -186,7 +189,8 @@ internal sealed class LiveScenario
                 throw new ScenarioException($"this control accepts at most {most}; write larger values in the file");
         }
 
-        // If a control of the environment is back at its initial value, drop the edit, so that the sets' overrides return.
+        // If a control of the environment is back at its initial value, drop the edit, so that the sets' overrides
+        // return.
         if (edits.Values.FirstOrDefault(value => value.Control.IsEnvironment && !draft.IsChanged(value.Control))
             is { } undone) return Draft(edits.With(undone.Control, ""), seeds);
 
@@ -212,7 +216,8 @@ internal sealed class LiveScenario
         if (AddsSets) edited = AppendSets(edited, changed is null ? edits.ValidPins : [.. edits.ValidPins, changed]);
         else if (changed is not null)
             edited = edited.With(SweepFormat.Sweep.Key, null).With(Sets, WrittenOut([changed]));
-        // Edit the environment after adding the sets, so that it applies to all. Add and remove faults last and in the order of the controls, so that the other controls find their faults where the file has them.
+        // Edit the environment after adding the sets, so that it applies to all. Add and remove faults last and in the
+        // order of the controls, so that the other controls find their faults where the file has them.
         edited = ApplyValues(edited, scenarioValues.Where(value => !value.Control.AddsFault));
         YamlMapping keys = ApplyValues(edited, Controls.Where(control => control.AddsFault)
             .SelectMany(control => scenarioValues.Where(value => value.Control == control)));

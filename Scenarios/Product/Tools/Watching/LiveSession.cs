@@ -7,7 +7,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Watching;
 
 /// <summary>The live page's state, shared by all browsers, and the operations that change it.</summary>
-/// <remarks>Each public operation is a new state and a check, which gives the reason if the request does not apply. <see cref="Change"/> runs them: it starts a new generation, cancels the simulation of the old one, plans the draft and saves the session. A pin is a candidate set that the user keeps for comparison.</remarks>
+/// <remarks>Each public operation is a new state and a check, which gives the reason if the request does not apply.
+/// <see cref="Change"/> runs them: it starts a new generation, cancels the simulation of the old one, plans the draft
+/// and saves the session. A pin is a candidate set that the user keeps for comparison.</remarks>
 /// <param name="files">Saves each change; null to save none.</param>
 internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
 {

@@ -50,7 +50,8 @@ internal sealed record LiveState
     /// <summary>The revision in which <see cref="Screen"/> was last set.</summary>
     public long ScreenRevision { get; init; }
 
-    /// <summary>Messages since the last action on the page: on damaged session files, and on edits that a change of the file affected.</summary>
+    /// <summary>Messages since the last action on the page: on damaged session files, and on edits that a change of the
+    /// file affected.</summary>
     public IReadOnlyList<string> Notices { get; init; } = [];
 
     /// <summary>The sessions that can be resumed, newest first.</summary>

@@ -38,7 +38,8 @@ internal sealed record LiveScreen(ScenarioResult Result, PageBlock[] Blocks, int
 internal sealed record LiveProgress(double Share, int LaterBroken);
 
 /// <summary>Simulates the missing runs of a draft seed by seed, and evaluates the seeds that are complete.</summary>
-/// <remarks>A result always covers a prefix of the seeds, with all their sets, conditions and control runs. Taking runs as they finish would bias it towards short runs.</remarks>
+/// <remarks>A result always covers a prefix of the seeds, with all their sets, conditions and control runs. Taking runs
+/// as they finish would bias it towards short runs.</remarks>
 /// <param name="scenario">The user's scenario.</param>
 /// <param name="draft">The scenario with the edits applied.</param>
 /// <param name="records">Finished runs.</param>

@@ -6,7 +6,8 @@ using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The live page's controls for cruise control and the timeout, in scenarios other than upgrade studies. A control's stops are its slider positions.</summary>
+/// <summary>The live page's controls for cruise control and the timeout, in scenarios other than upgrade studies. A
+/// control's stops are its slider positions.</summary>
 internal static class ParameterControls
 {
     private const string LongestView = "1m";

@@ -4,7 +4,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>Keeps the live page's edits with their scenario when the user renames it in the file. It recognizes a scenario by a hash of its content.</summary>
+/// <summary>Keeps the live page's edits with their scenario when the user renames it in the file. It recognizes a
+/// scenario by a hash of its content.</summary>
 internal sealed class ScenarioRenaming(ScenarioFile file)
 {
     /// <summary>A hash of each scenario's keys, without its name and question.</summary>
@@ -16,7 +17,8 @@ internal sealed class ScenarioRenaming(ScenarioFile file)
             scenario.Variant ?? "",
         ]));
 
-    /// <summary>Moves edits to their scenarios' new names. Edits without a unique match are kept, in case their scenario returns.</summary>
+    /// <summary>Moves edits to their scenarios' new names. Edits without a unique match are kept, in case their
+    /// scenario returns.</summary>
     /// <param name="known">The names that were missing before, and need no new notice.</param>
     /// <returns>The new name of the shown scenario.</returns>
     public string? Follow(
@@ -50,7 +52,8 @@ internal sealed class ScenarioRenaming(ScenarioFile file)
         return renamed;
     }
 
-    /// <summary>Whether edits no longer belong under their name: the file lacks the name, or another scenario was renamed to it.</summary>
+    /// <summary>Whether edits no longer belong under their name: the file lacks the name, or another scenario was
+    /// renamed to it.</summary>
     private bool IsDisplaced(string name, OrderedDictionary<string, LiveEdits> all) =>
         !Contents.TryGetValue(name, out string? content) || (content != all[name].Content
             && all.Any(pair => pair.Value.Content == content && Contents.GetValueOrDefault(pair.Key) != content));

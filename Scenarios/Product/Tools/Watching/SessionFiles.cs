@@ -88,7 +88,8 @@ internal sealed class SessionFiles(string results, string watched)
             Yaml.Mapping(("seeds", confirmation.Seeds), ("inputs", confirmation.Inputs)))),
         ("tried", edits.Tried));
 
-    /// <summary>The checksum of the session's key, without blank lines and comments. It is needed because a truncated session may still be valid YAML.</summary>
+    /// <summary>The checksum of the session's key, without blank lines and comments. It is needed because a truncated
+    /// session may still be valid YAML.</summary>
     private static string Hash(string[] lines) => LiveDraft.Hash(lines
         .SkipWhile(line => !line.StartsWith($"{Key}:", StringComparison.Ordinal))
         .Where(line => line.Length > 0 && !line.StartsWith('#')));
@@ -135,7 +136,8 @@ internal sealed class SessionFiles(string results, string watched)
         Tried = [.. LiveControl.Entries(Find(keys, "tried")).Select(FlowText.Inner)],
     };
 
-    /// <summary>Reads a value with a placeholder control, which <see cref="EditAdoption"/> replaces with the real one.</summary>
+    /// <summary>Reads a value with a placeholder control, which <see cref="EditAdoption"/> replaces with the real
+    /// one.</summary>
     private static ControlValue ReadValue(YamlNode value) => new(
         new LiveControl(TextOf(value, "control"), TextOf(value, "label"), Read: _ => "", Write: (keys, _) => keys)
         {

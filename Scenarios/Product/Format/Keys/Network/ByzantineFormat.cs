@@ -4,7 +4,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The keys of a Byzantine behaviour: an entry of <c>liars</c>. An entry is read in two stages, as the nodes are drawn per seed: parsing reads its keys, and returns a function that later creates the behaviour from the selected nodes.</summary>
+/// <summary>The keys of a Byzantine behaviour: an entry of <c>liars</c>. An entry is read in two stages, as the nodes
+/// are drawn per seed: parsing reads its keys, and returns a function that later creates the behaviour from the
+/// selected nodes.</summary>
 internal static class ByzantineFormat
 {
     private static readonly SimDuration Min = SimDuration.FromMilliseconds(1);

@@ -27,7 +27,8 @@ internal static class CommitteeFormat
         CountKey[] varied = [.. NetworkSize.VariedIn(sizes).Select(CountKey.For)];
         if (varied is []) return [];
 
-        // The plot's axis is the count that a sweep varies first, or else the first that varies. Sets that differ only in that count form one line.
+        // The plot's axis is the count that a sweep varies first, or else the first that varies. Sets that differ only
+        // in that count form one line.
         CountKey? first = written[^1].Levels is [var level, ..] ? InputList.FindByName(level.Key.Text)!.Count : null;
         CountKey axis = varied.FirstOrDefault(key => key == first, varied[0]);
         ILookup<string, WrittenSet> setsByLine = written.ToLookup(LineOf);

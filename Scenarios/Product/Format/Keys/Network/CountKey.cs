@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The key by which a set or sweep overrides the number of nodes of a role, such as <c>verification-nodes</c>.</summary>
+/// <summary>The key by which a set or sweep overrides the number of nodes of a role, such as
+/// <c>verification-nodes</c>.</summary>
 /// <param name="Guesses">Other words that users may write for such a node, in the singular.</param>
 internal sealed record CountKey(Role Role, Field<long> Field, string[] Guesses)
 {

@@ -35,7 +35,9 @@ internal abstract record WrittenFault(SourcePosition At, string Kind, Window Dur
         WrittenSelector Who, Func<Window, NodeSet, NodeFault> Make) : WrittenFault(At, Kind, During, DuringAt);
 }
 
-/// <summary>The keys of a fault: an entry of <c>faults</c>. An entry is read in two stages, as the nodes are drawn per seed: parsing reads its keys, and returns a function that later creates the fault from its period and its selected nodes.</summary>
+/// <summary>The keys of a fault: an entry of <c>faults</c>. An entry is read in two stages, as the nodes are drawn per
+/// seed: parsing reads its keys, and returns a function that later creates the fault from its period and its selected
+/// nodes.</summary>
 internal static class FaultFormat
 {
     private const long NeutralFactor = 1_000_000;

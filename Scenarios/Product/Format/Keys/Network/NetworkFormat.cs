@@ -5,7 +5,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The parsed <c>network</c> section, before the RTT matrix is loaded. Shares, chances and fractions are in millionths, and the uplink in bits per second.</summary>
+/// <summary>The parsed <c>network</c> section, before the RTT matrix is loaded. Shares, chances and fractions are in
+/// millionths, and the uplink in bits per second.</summary>
 internal sealed record WrittenNetwork(
     YamlScalar Rtt, IReadOnlyList<(YamlScalar Region, long Share)> Placement, Quantiles Jitter,
     long SpikeChance, long SpikeExtra, long Uplink, MessageSizes Sizes)
@@ -35,7 +36,8 @@ internal sealed record WrittenNetwork(
     };
 }
 
-/// <summary>The keys of the <c>network</c> section. Each <see cref="Field"/> declares a key: its name, when it takes effect, its parser and its description in the reference.</summary>
+/// <summary>The keys of the <c>network</c> section. Each <see cref="Field"/> declares a key: its name, when it takes
+/// effect, its parser and its description in the reference.</summary>
 internal static class NetworkFormat
 {
     private static readonly Field<YamlScalar> Rtt = new("rtt", Applies.Always, Scalars.Placed(MatrixName.Shape),

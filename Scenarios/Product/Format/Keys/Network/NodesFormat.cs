@@ -100,7 +100,8 @@ internal sealed record WrittenSelector(
 
     internal bool HasFilter => this is not { Names: null, Role: null, Region: null, Operator: null, Except: [] };
 
-    /// <summary>A key for comparing selectors: equal if they have the same keys and values, apart from their group.</summary>
+    /// <summary>A key for comparing selectors: equal if they have the same keys and values, apart from their
+    /// group.</summary>
     internal (string, Role?, string?, string?, int?, string, long?, long?) Content =>
         (Sorted(Names ?? []), Role, Region?.Text, Operator?.Text, Cluster, Sorted(Except), Count, SharePerMillion);
 

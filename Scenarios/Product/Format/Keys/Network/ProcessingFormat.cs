@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>processing</c> section: how long each step of a node's work takes. Each such cost is a distribution of durations.</summary>
+/// <summary>The <c>processing</c> section: how long each step of a node's work takes. Each such cost is a distribution
+/// of durations.</summary>
 internal static class ProcessingFormat
 {
     private static readonly Quantiles NoTime = Quantiles.Constant(0);

@@ -51,7 +51,8 @@ internal static class SelectorFormat
         [Names, RoleField, Region, Operator, Cluster, Except, Count, Share, Group], Build)
     { KeyAdvice = KeyHints.InSelector };
 
-    /// <summary>A selector that replaces the one that it overrides, such as a set's over its scenario's, instead of being merged key by key. A lone <c>count</c> or <c>share</c> is still merged.</summary>
+    /// <summary>A selector that replaces the one that it overrides, such as a set's over its scenario's, instead of
+    /// being merged key by key. A lone <c>count</c> or <c>share</c> is still merged.</summary>
     internal static readonly YamlShape<WrittenSelector> Replaced =
         new MappedShape<WrittenSelector, WrittenSelector>(Section, (selector, _) => selector)
         {

@@ -30,7 +30,8 @@ internal sealed record EpochPlan(ulong Views, long TargetSeconds, long BehindSec
     /// <summary>The zero-based epoch of a view.</summary>
     public ulong EpochOf(ulong view) => view < FirstViewOf(1) ? 0 : (view - FirstViewOf(1)) / Views + 1;
 
-    /// <summary>The first view of a zero-based epoch. With a <see cref="State"/>, epoch 0 has that state's length.</summary>
+    /// <summary>The first view of a zero-based epoch. With a <see cref="State"/>, epoch 0 has that state's
+    /// length.</summary>
     public ulong FirstViewOf(ulong epoch) => epoch == 0 ? 0 : (State?.Views ?? Views) + (epoch - 1) * Views;
 }
 

@@ -34,7 +34,8 @@ internal sealed record WrittenGovernance(SimTime Time, ContractCall? Call, Writt
     };
 }
 
-/// <summary>An entry of a protocol's <c>governance</c>: a transaction of the service account. It has a time and exactly one of <see cref="Kinds"/>. An action's nested keys are declared before the action.</summary>
+/// <summary>An entry of a protocol's <c>governance</c>: a transaction of the service account. It has a time and exactly
+/// one of <see cref="Kinds"/>. An action's nested keys are declared before the action.</summary>
 internal static class GovernanceFormat
 {
     private const long Max = 1_000_000_000;

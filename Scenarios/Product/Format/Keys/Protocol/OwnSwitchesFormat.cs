@@ -8,7 +8,9 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Written">The selector's source YAML.</param>
 internal sealed record WrittenNodeSwitches(WrittenSelector Nodes, YamlMapping Switches, YamlNode Written);
 
-/// <summary>The pipeline switches that single nodes (<c>node-switches</c>) and images (<c>switches</c>, <c>flags</c>) override. They stay YAML until <see cref="Over"/> applies them to one node. A switch's reader is the role that it affects.</summary>
+/// <summary>The pipeline switches that single nodes (<c>node-switches</c>) and images (<c>switches</c>, <c>flags</c>)
+/// override. They stay YAML until <see cref="Over"/> applies them to one node. A switch's reader is the role that it
+/// affects.</summary>
 internal static class OwnSwitchesFormat
 {
     private const string OneLimit = "FlowSim validates every block against one limit";
@@ -82,7 +84,8 @@ internal static class OwnSwitchesFormat
         return RoleSettings.Read(values, Settings.Read(values, spec));
     }
 
-    /// <summary>Joins the <c>switches</c> and <c>flags</c> of an image's sections into one mapping of keys; null if all are missing or empty.</summary>
+    /// <summary>Joins the <c>switches</c> and <c>flags</c> of an image's sections into one mapping of keys; null if all
+    /// are missing or empty.</summary>
     public static YamlMapping? In(params YamlNode?[] sections)
     {
         YamlMapping[] parts =
@@ -106,7 +109,8 @@ internal static class OwnSwitchesFormat
     private static bool IsAheadOfFlowGo(YamlEntry entry) =>
         entry.Key.Text is PipelineSwitches.WhenCertified && Scalars.Truth.Read(entry.Value);
 
-    /// <summary>The role that reads a setting. The pipeline has an immutable record per role, and copying a setting onto itself recreates only the record that holds it.</summary>
+    /// <summary>The role that reads a setting. The pipeline has an immutable record per role, and copying a setting
+    /// onto itself recreates only the record that holds it.</summary>
     private static Role ReaderOf(Setting<PipelineSpec> setting)
     {
         PipelineSpec defaults = RoleSettings.Default, copy = setting.Copy(defaults, defaults);
@@ -116,7 +120,8 @@ internal static class OwnSwitchesFormat
         return ReferenceEquals(copy.Access, defaults.Access) ? Role.Verification : Role.Access;
     }
 
-    /// <summary>Validates each value and returns the YAML. Combinations are validated when a node's overrides are applied.</summary>
+    /// <summary>Validates each value and returns the YAML. Combinations are validated when a node's overrides are
+    /// applied.</summary>
     private static YamlMapping Checked(SectionReader at)
     {
         Settings.Read(at, RoleSettings.Default);

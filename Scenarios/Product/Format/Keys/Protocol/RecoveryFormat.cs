@@ -29,7 +29,8 @@ internal static class RecoveryFormat
         Range = new("diagnosis", "the diagnosis time", Factor: 3, Order: 11),
     };
 
-    /// <summary>A step's action, with the role that it acts on. <c>install</c> has neither a remedy nor a role.</summary>
+    /// <summary>A step's action, with the role that it acts on. <c>install</c> has neither a remedy nor a
+    /// role.</summary>
     private static readonly Field<(string Name, Remedy? Remedy, Role? Role)> Act = new("act",
         Applies.Always, Choices.Define(
         "an operator action",

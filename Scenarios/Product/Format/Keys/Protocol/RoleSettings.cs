@@ -97,13 +97,15 @@ internal static class RoleSettings
             (spec, value) => spec with { Execution = spec.Execution with { RequestInterval = value } }),
     ];
 
-    /// <summary>The collection nodes' <c>--hotstuff-min-timeout</c>. Its key has another name, since consensus nodes have the same flag.</summary>
+    /// <summary>The collection nodes' <c>--hotstuff-min-timeout</c>. Its key has another name, since consensus nodes
+    /// have the same flag.</summary>
     public static readonly Setting<PipelineSpec> ClusterTimeout = OfClusters("cluster-min-timeout", Applies.Always,
         Scalars.Duration(SimDuration.FromMilliseconds(100), ClusterSpec.FlowGo.Pacemaker.MaxTimeout),
         "The hotstuff-min-timeout of collection nodes.", spec => spec.Pacemaker.MinTimeout,
         (spec, value) => spec with { Pacemaker = spec.Pacemaker with { MinTimeout = value } });
 
-    /// <summary>The keys of the throttle that shrinks collections when sealing lags. flow-go has no flags for them, only the admin command set-config.</summary>
+    /// <summary>The keys of the throttle that shrinks collections when sealing lags. flow-go has no flags for them,
+    /// only the admin command set-config.</summary>
     public static readonly IReadOnlyList<Setting<PipelineSpec>> Throttle =
     [
         OfThrottle("min-sealing-lag", 0, "Sealing lag in blocks up to which collections have their full size.",
@@ -137,7 +139,8 @@ internal static class RoleSettings
     public static readonly Field<SyncConfig> Sync = new("sync", Applies.Always, OfSync.Section("sync", SyncSettings),
         "Block synchronization on all nodes: flow-go's flags --sync-*.");
 
-    /// <summary>The settings that differ from their defaults, as in <c>--chunk-alpha=5 --sync-tolerance=20</c>.</summary>
+    /// <summary>The settings that differ from their defaults, as in <c>--chunk-alpha=5
+    /// --sync-tolerance=20</c>.</summary>
     public static string Changed(PipelineSpec? pipeline, Parameters parameters) => string.Join(' ',
         Changed(Switches, pipeline ?? Default, Default, prefix: "")
             .Concat(Changed(SyncSettings, parameters.Sync ?? SyncConfig.FlowGo, SyncConfig.FlowGo, prefix: "sync-")));

@@ -5,7 +5,8 @@ using static FlowSim.Scenarios.RuleRegistry;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>rules</c> section: consensus rules that flow-go does not have. They are built in, such as leader reputation, or a user's C# rule, chosen by the name under which it is registered.</summary>
+/// <summary>The <c>rules</c> section: consensus rules that flow-go does not have. They are built in, such as leader
+/// reputation, or a user's C# rule, chosen by the name under which it is registered.</summary>
 internal static class RulesFormat
 {
     private const long DefaultPenalty = 500;
@@ -120,7 +121,8 @@ internal static class RulesFormat
         where text != setting.TextIn(Parameters.Shipped)
         select $"{setting.Field.Key} {text}");
 
-    /// <summary>Applies an image's rules. With <see cref="From"/>, the previous rules hold until that version.</summary>
+    /// <summary>Applies an image's rules. With <see cref="From"/>, the previous rules hold until that
+    /// version.</summary>
     private static Parameters ApplyImageRules(SectionReader at, Parameters before)
     {
         Parameters after = TopLevel.Read(at, before);
@@ -216,7 +218,8 @@ internal static class RulesFormat
         }
     }
 
-    /// <summary>The value of <c>leaders</c>: a user's rule, reputation (a positive penalty), or else flow-go's rule.</summary>
+    /// <summary>The value of <c>leaders</c>: a user's rule, reputation (a positive penalty), or else flow-go's
+    /// rule.</summary>
     private readonly record struct LeaderRule(UserRule? Own, ulong Penalty, bool OutlastsVotes = false)
     {
         public string Name => Own?.Name ?? (Penalty > 0 ? Reputation : FlowGo);

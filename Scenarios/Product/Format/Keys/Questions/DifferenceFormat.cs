@@ -2,7 +2,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The key <c>difference</c> of behaviours and bugs: which part of an affected chunk's result differs.</summary>
+/// <summary>The key <c>difference</c> of behaviours and bugs: which part of an affected chunk's result
+/// differs.</summary>
 internal static class DifferenceFormat
 {
     /// <summary>The values of <c>difference</c>; the first is the default.</summary>

@@ -4,7 +4,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The scenario key <c>divergence-window</c>: the period, and optionally the blocks, in which divergence counts. A case is a restart or restore of a node, which is then observed for a follow-up time. Only the expansion of an upgrade study writes <c>overtime</c>, <c>bug-memory</c> and <c>pause</c>.</summary>
+/// <summary>The scenario key <c>divergence-window</c>: the period, and optionally the blocks, in which divergence
+/// counts. A case is a restart or restore of a node, which is then observed for a follow-up time. Only the expansion of
+/// an upgrade study writes <c>overtime</c>, <c>bug-memory</c> and <c>pause</c>.</summary>
 internal static class DivergenceWindowFormat
 {
     private static readonly string FollowUp = GoDuration.Format(DivergenceWindow.FollowUp);

@@ -2,7 +2,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The key <c>halt-risk</c> of an upgrade or a study: how the risk of a sealing halt is estimated. It parses to true for <c>by-critical-chunks</c>.</summary>
+/// <summary>The key <c>halt-risk</c> of an upgrade or a study: how the risk of a sealing halt is estimated. It parses
+/// to true for <c>by-critical-chunks</c>.</summary>
 internal static class HaltRiskFormat
 {
     public const string Word = "by-critical-chunks";

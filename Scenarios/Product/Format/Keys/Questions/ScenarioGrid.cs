@@ -44,7 +44,8 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
     /// <summary>Splits a cell name into strategy, case and sensitivity, none of which contains '+'.</summary>
     public static IReadOnlyList<string> PartsOf(string cell) => cell.Split('+');
 
-    /// <summary>The strategy in the name of an upgrade study's arm, <c>strategy+all+sensitivity</c>; null for another name. A baseline file stores only that name.</summary>
+    /// <summary>The strategy in the name of an upgrade study's arm, <c>strategy+all+sensitivity</c>; null for another
+    /// name. A baseline file stores only that name.</summary>
     internal static string? StoredStrategy(string set) => PartsOf(set) is [var strategy, "all", _] ? strategy : null;
 
     /// <summary>All cells as sets: by strategy, then case, then sensitivity.</summary>
@@ -73,7 +74,8 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
         return cells;
     }
 
-    /// <summary>Overrides the sensitivity of all images' behaviours, and the chance of all their bugs; null keeps them.</summary>
+    /// <summary>Overrides the sensitivity of all images' behaviours, and the chance of all their bugs; null keeps
+    /// them.</summary>
     private static WrittenUpgrade WithChances(WrittenUpgrade upgrade, double? sensitivity, double? bugChance)
     {
         if (sensitivity is not null) RejectSystemChunkBehaviours(upgrade);

@@ -105,7 +105,8 @@ internal static class TuneFormat
         return [.. names.Zip(rows, (name, row) => Parse(name, row.Range))];
     }
 
-    /// <summary>The candidate values of one input, from a range relative to another duration, a list, or a range.</summary>
+    /// <summary>The candidate values of one input, from a range relative to another duration, a list, or a
+    /// range.</summary>
     private static TunedRange Parse(YamlScalar key, YamlNode written)
     {
         InputPath input = InputList.FindByName(key.Text)!;
@@ -148,7 +149,8 @@ internal static class TuneFormat
         return range with { Values = [.. steps] };
     }
 
-    /// <summary>The smallest step of an input: a millisecond for a duration, 1 for a count or size, else 0 for any.</summary>
+    /// <summary>The smallest step of an input: a millisecond for a duration, 1 for a count or size, else 0 for
+    /// any.</summary>
     private static decimal FinestStep(InputPath input, InputNumber sample)
     {
         if (sample.IsDuration) return SimDuration.NanosecondsPerMillisecond;
@@ -206,7 +208,8 @@ internal static class TuneFormat
         public override Parameters Copy(Parameters from, Parameters to) => to;
     }
 
-    /// <summary>Accepts a range, such as <c>1..5</c> or <c>1 to 5</c>, or a list of values, and returns it unparsed.</summary>
+    /// <summary>Accepts a range, such as <c>1..5</c> or <c>1 to 5</c>, or a list of values, and returns it
+    /// unparsed.</summary>
     private sealed class RangeShape : YamlShape<YamlNode>
     {
         public override string Expected => "a range such as 900ms..2s, or a list of values";

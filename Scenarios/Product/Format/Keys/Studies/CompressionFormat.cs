@@ -5,7 +5,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The key <c>time-compression</c> of a study, and the scenario key <c>compressed</c> that it expands to. Compression divides operators' long intervals by a factor, so that a rollout of days simulates in minutes.</summary>
+/// <summary>The key <c>time-compression</c> of a study, and the scenario key <c>compressed</c> that it expands to.
+/// Compression divides operators' long intervals by a factor, so that a rollout of days simulates in minutes.</summary>
 internal static class CompressionFormat
 {
     public const int LargestFactor = 10_000;
@@ -60,7 +61,8 @@ internal static class CompressionFormat
         (Downtimes.Key, compression.ShortensDowntimes), (BeyondRule.Key, compression.ExceedsRule),
         (RealDowntime.Key, compression.RealDowntime));
 
-    /// <summary>An upgrade with higher shares of affected chunks, since a time-compressed chunk stands for several real ones. Its restores also get the factor, which shortens the loading of their state.</summary>
+    /// <summary>An upgrade with higher shares of affected chunks, since a time-compressed chunk stands for several real
+    /// ones. Its restores also get the factor, which shortens the loading of their state.</summary>
     public static WrittenUpgrade? Raised(WrittenUpgrade? upgrade, TimeCompression? compression)
     {
         if (upgrade is null || compression is not { Factor: var factor }) return upgrade;
@@ -101,7 +103,8 @@ internal static class CompressionFormat
                 SensitivityPerBillion = Raised(entry.Behaviour.SensitivityPerBillion, factor),
             },
         })],
-        // A cold bug strikes for some blocks after a start. Neither those blocks nor the starts are compressed, so it keeps its share.
+        // A cold bug strikes for some blocks after a start. Neither those blocks nor the starts are compressed, so it
+        // keeps its share.
         Bugs = [.. image.Bugs.Select(bug => bug.Conditions?.When is ProcessAge.Cold ? bug
             : bug with { ChancePerBillion = Raised(bug.ChancePerBillion, factor) })],
     };

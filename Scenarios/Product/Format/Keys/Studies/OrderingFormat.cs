@@ -4,7 +4,8 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>The parsed <c>orderings</c> key, which makes a study enumerate the orders of one node's events.</summary>
 /// <param name="ForgetsBeacons">Under <c>hcu</c>, whether a joining node knows no earlier version beacon.</param>
-/// <param name="SwapsVerifiers">Under <c>hcu</c>, whether operators restart the verification nodes; null to follow the study's <c>verifiers</c>.</param>
+/// <param name="SwapsVerifiers">Under <c>hcu</c>, whether operators restart the verification nodes; null to follow the
+/// study's <c>verifiers</c>.</param>
 internal sealed record WrittenOrderings(SourcePosition At, bool ForgetsBeacons, bool? SwapsVerifiers);
 
 /// <summary>The <c>orderings</c> key of an <c>upgrade-study</c>.</summary>

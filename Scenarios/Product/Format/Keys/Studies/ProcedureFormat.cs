@@ -117,7 +117,8 @@ internal static class ProcedureFormat
         Verifiers, Restarts, DrainFormat.Key, OwnProcedureFormat.InStudy, OwnProcedureFormat.Settings, Early, Outdated,
     ];
 
-    /// <summary>From the height until each node's swap delay ends, unless the runs of an earlier release are read.</summary>
+    /// <summary>From the height until each node's swap delay ends, unless the runs of an earlier release are
+    /// read.</summary>
     private static (SimDuration Before, SimDuration? After) DefaultRestarts =>
         (OldPlanning.VerifierRestarts ?? SimDuration.Zero, OldPlanning.VerifierRestarts);
 

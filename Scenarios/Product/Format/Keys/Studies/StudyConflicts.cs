@@ -61,7 +61,9 @@ internal sealed record ExpandedStudy(
 internal sealed record StudySource(
     WrittenScenario Text, Profile Profile, PackedFiles Files, IReadOnlyList<WrittenSet> Sets);
 
-/// <summary>Rejects scenario keys that an <c>upgrade-study</c> would have to override or ignore. The study expands into ordinary keys, which are called derived. Sets, sweeps, conditions and assumptions are checked too, and so are study keys that exclude each other.</summary>
+/// <summary>Rejects scenario keys that an <c>upgrade-study</c> would have to override or ignore. The study expands into
+/// ordinary keys, which are called derived. Sets, sweeps, conditions and assumptions are checked too, and so are study
+/// keys that exclude each other.</summary>
 internal static class StudyConflicts
 {
     private const string Advice = "remove it, or edit the output of 'flowsim plan FILE --expand'";
@@ -203,7 +205,8 @@ internal static class StudyConflicts
                 + "like-execution' beside 'max-version'");
     }
 
-    /// <summary>Rejects <c>never: 100%</c> under any strategy but <c>rolling</c>, as those activate the release even if no node has it.</summary>
+    /// <summary>Rejects <c>never: 100%</c> under any strategy but <c>rolling</c>, as those activate the release even if
+    /// no node has it.</summary>
     public static void RejectActivatedControl(WrittenStudy study)
     {
         if (study.Rollout.Never == StudyFormat.Everything

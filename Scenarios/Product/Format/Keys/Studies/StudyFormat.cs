@@ -2,7 +2,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>upgrade-study</c> section: a short description of a release and its rollout, which the planner expands into ordinary keys for each strategy. Nested keys are declared before the section that holds them, and <see cref="Key"/> lists all of them.</summary>
+/// <summary>The <c>upgrade-study</c> section: a short description of a release and its rollout, which the planner
+/// expands into ordinary keys for each strategy. Nested keys are declared before the section that holds them, and
+/// <see cref="Key"/> lists all of them.</summary>
 internal static class StudyFormat
 {
     public const long Everything = 1_000_000;

@@ -2,7 +2,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>rollout</c> of an upgrade study: the waves in which nodes get the new image before activation.</summary>
+/// <summary>The <c>rollout</c> of an upgrade study: the waves in which nodes get the new image before
+/// activation.</summary>
 internal static class StudyRolloutFormat
 {
     private const string Times = StudyFormat.Times;

@@ -3,7 +3,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A bug's conditions as written: which nodes have it, with what probability, and whether it strikes only cold processes (recently started) or warm ones.</summary>
+/// <summary>A bug's conditions as written: which nodes have it, with what probability, and whether it strikes only cold
+/// processes (recently started) or warm ones.</summary>
 /// <param name="Spec">The conditions without their nodes, which depend on the seed; null if there are none.</param>
 /// <param name="Selector">Selects the nodes that can have the bug; null for all.</param>
 /// <param name="Keys">The source YAML.</param>
@@ -15,7 +16,8 @@ internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenSelector
     /// <summary>The selected nodes in words; null for all nodes.</summary>
     public string? Nodes => Selector is null ? null : SelectorPhrase.Describe(Selector);
 
-    /// <summary>The conditions of several bugs in one phrase, such as " for 100 blocks after a start". Where the bugs differ, it lists the alternatives.</summary>
+    /// <summary>The conditions of several bugs in one phrase, such as " for 100 blocks after a start". Where the bugs
+    /// differ, it lists the alternatives.</summary>
     public static string TextOf(IReadOnlyList<WrittenBugConditions> all)
     {
         string ages = Alternatives.Format(all.GroupBy(conditions => conditions.Spec?.When ?? ProcessAge.Any, AgeText));

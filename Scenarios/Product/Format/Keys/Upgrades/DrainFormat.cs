@@ -3,10 +3,13 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A <c>drain</c> as written, and as parsed. <see cref="DrainFormat.Find"/> adds its version boundary.</summary>
+/// <summary>A <c>drain</c> as written, and as parsed. <see cref="DrainFormat.Find"/> adds its version
+/// boundary.</summary>
 internal sealed record WrittenDrain(YamlMapping Text, Drain Spec);
 
-/// <summary>The key <c>drain</c> of an <c>upgrade</c> or an <c>upgrade-study</c>: a procedure in which execution pauses at the upgrade height, verification nodes upgrade once the old blocks are sealed, and execution nodes upgrade last. Its hazards are operators' mistakes, which are off by default.</summary>
+/// <summary>The key <c>drain</c> of an <c>upgrade</c> or an <c>upgrade-study</c>: a procedure in which execution pauses
+/// at the upgrade height, verification nodes upgrade once the old blocks are sealed, and execution nodes upgrade last.
+/// Its hazards are operators' mistakes, which are off by default.</summary>
 internal static class DrainFormat
 {
     private static readonly SimDuration Longest = SimDuration.FromSeconds(12 * 3_600);

@@ -19,7 +19,8 @@ internal sealed record StudyLate(SourcePosition At, long Share, SimDuration By, 
 internal sealed record WrittenLate(
     SourcePosition At, long Share, IReadOnlyList<Role> Roles, Lateness Plan, LateSelector? Selector = null);
 
-/// <summary>The key <c>late</c> of a study's rollout, and the key of <c>upgrade</c> that it expands to: operators who do nothing until some time after the activation.</summary>
+/// <summary>The key <c>late</c> of a study's rollout, and the key of <c>upgrade</c> that it expands to: operators who
+/// do nothing until some time after the activation.</summary>
 internal static class LateFormat
 {
     private const string Name = "late";

@@ -134,7 +134,8 @@ internal static class MaxVersionFormat
         return Scalars.Truth.Parse(text) ? VersionCap.Minor : VersionCap.None;
     }
 
-    /// <summary>Parses <c>exact</c>, or a version such as 0.42, 0.42.x or 0.42.1 into its major and minor number.</summary>
+    /// <summary>Parses <c>exact</c>, or a version such as 0.42, 0.42.x or 0.42.1 into its major and minor
+    /// number.</summary>
     private static string Version(string text)
     {
         if (Suggestions.IsSame(text, Exact)) return Exact;

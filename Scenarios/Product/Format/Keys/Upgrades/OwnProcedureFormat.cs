@@ -10,11 +10,13 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Within">The time allowed for it; null if it is not written.</param>
 internal sealed record WrittenProcedure(UserRule Code, SimDuration? Within, SourcePosition At)
 {
-    /// <summary>The time allowed for it: <c>within</c>, or else 5 min. A rollout's own length takes precedence.</summary>
+    /// <summary>The time allowed for it: <c>within</c>, or else 5 min. A rollout's own length takes
+    /// precedence.</summary>
     public SimDuration Time => Within ?? SimDuration.FromSeconds(300);
 }
 
-/// <summary>The keys <c>procedure</c> and <c>procedure-settings</c>, which select an upgrade procedure that a user's C# program has registered, and set its public properties.</summary>
+/// <summary>The keys <c>procedure</c> and <c>procedure-settings</c>, which select an upgrade procedure that a user's C#
+/// program has registered, and set its public properties.</summary>
 internal static class OwnProcedureFormat
 {
     private const string Word = "procedure";
@@ -88,7 +90,8 @@ internal static class OwnProcedureFormat
         _ => false,
     };
 
-    /// <summary>A procedure with only the settings that it declares, so that others do not change its runs' IDs.</summary>
+    /// <summary>A procedure with only the settings that it declares, so that others do not change its runs'
+    /// IDs.</summary>
     public static Procedure With(Procedure procedure, IReadOnlyList<ProcedureSetting> settings)
     {
         // The procedure of stored runs may not be registered here, so its declarations are unknown.
@@ -109,7 +112,8 @@ internal static class OwnProcedureFormat
         "A procedure's setting.")
     { Label = Analysis.Report.MetricFormatter.Capitalized(name.Replace('-', ' ')) };
 
-    /// <summary>If a sweep's unknown parameter ends with a procedure's setting, the paths to write; else null.</summary>
+    /// <summary>If a sweep's unknown parameter ends with a procedure's setting, the paths to write; else
+    /// null.</summary>
     public static string? HintFor(string parameter) =>
         parameter.Split('.')[^1] is var name && SettingNames.Contains(name)
             ? $"write 'upgrade-study.{Settings.Key}.{name}' in a study, or else 'upgrade.{Settings.Key}.{name}'"

@@ -3,7 +3,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The rollout keys that time restarts within a wave, which is its pace: a <c>window</c>, or operators' <c>habits</c>.</summary>
+/// <summary>The rollout keys that time restarts within a wave, which is its pace: a <c>window</c>, or operators'
+/// <c>habits</c>.</summary>
 internal static class PaceFormat
 {
     private const long Million = 1_000_000;

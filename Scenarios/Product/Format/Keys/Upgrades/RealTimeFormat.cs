@@ -3,7 +3,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The key <c>real-time</c> of a study, and the key of <c>upgrade</c> that it expands to: the blocks around the upgrade height that time compression leaves in real time.</summary>
+/// <summary>The key <c>real-time</c> of a study, and the key of <c>upgrade</c> that it expands to: the blocks around
+/// the upgrade height that time compression leaves in real time.</summary>
 internal static class RealTimeFormat
 {
     public static readonly Field<bool> InStudy = new("real-time", Applies.WithCompressedRestarts,
@@ -30,7 +31,8 @@ internal static class RealTimeFormat
     public static YamlMapping Written(long boundary, long before, long after) =>
         Yaml.Mapping((Boundary.Key, boundary), (Before.Key, before), (After.Key, after));
 
-    /// <summary>An upgrade's real-time blocks, with the new image's rules at the real share of affected chunks and at the share that compression has raised; null without the key.</summary>
+    /// <summary>An upgrade's real-time blocks, with the new image's rules at the real share of affected chunks and at
+    /// the share that compression has raised; null without the key.</summary>
     public static RealTimeHeights? Resolve(WrittenUpgrade upgrade)
     {
         if (upgrade.RealTime is not { } heights) return null;

@@ -31,7 +31,8 @@ internal sealed record StudyRestarts(
 /// <param name="Plan">The remaining settings, with an empty node set.</param>
 internal sealed record WrittenRestarts(SourcePosition At, WrittenSelector? Nodes, YamlScalar? Image, RestartPlan Plan);
 
-/// <summary>The key <c>restarts</c> of a study (<see cref="InStudy"/>), and the key of <c>operators</c> that it expands to (<see cref="Key"/>). Nodes restart at random, or go offline once and return at the upgrade.</summary>
+/// <summary>The key <c>restarts</c> of a study (<see cref="InStudy"/>), and the key of <c>operators</c> that it expands
+/// to (<see cref="Key"/>). Nodes restart at random, or go offline once and return at the upgrade.</summary>
 internal static class RestartFormat
 {
     /// <summary>The value of <c>every</c> for one outage per node, which ends at the upgrade.</summary>

@@ -168,7 +168,8 @@ internal sealed record WrittenUpgrade(
     /// <summary>The settings for the rollouts' procedures.</summary>
     internal IReadOnlyList<ProcedureSetting> ProcedureSettings { get; init; } = [];
 
-    /// <summary>Whether the network's own results define the correct rules, instead of <see cref="Specified"/>.</summary>
+    /// <summary>Whether the network's own results define the correct rules, instead of
+    /// <see cref="Specified"/>.</summary>
     internal bool HasNetworkReference { get; init; }
 
     /// <summary>Whether affected chunks are drawn by height and index, instead of by block ID.</summary>

@@ -44,7 +44,8 @@ internal sealed record BoundEnd(string Key, YamlScalar Written, YamlScalar Amoun
             parts["points"].Success ? PercentKind.Points : PercentKind.Relative);
     }
 
-    /// <summary>Whether an entry's ends are percentages of the value of the reference set (<c>than</c>). A zero fits both kinds.</summary>
+    /// <summary>Whether an entry's ends are percentages of the value of the reference set (<c>than</c>). A zero fits
+    /// both kinds.</summary>
     /// <exception cref="ScenarioException">They do not fit the metric, or each other.</exception>
     public static bool AreRelative(IEnumerable<BoundEnd> all, MetricDefinition metric, bool hasReference)
     {

@@ -13,7 +13,8 @@ internal static class Distributions
     private const long LargestRatio = 1_000;
     private const int MaxCached = 1_000;
 
-    /// <summary>The quantile tables made so far, by kind and parameters. Each takes 16 KB, and a sweep reads the same ones for every set.</summary>
+    /// <summary>The quantile tables made so far, by kind and parameters. Each takes 16 KB, and a sweep reads the same
+    /// ones for every set.</summary>
     private static readonly ConcurrentDictionary<(string Kind, long First, double Second), Quantiles> Tables = new();
 
     /// <summary>A distribution of durations, in nanoseconds.</summary>

@@ -101,7 +101,8 @@ internal sealed class RelativeDuration(SimDuration min, SimDuration max) : YamlS
     private static YamlScalar AsScalar(YamlEntry entry, SimDuration value) =>
         new(entry.Value.At, GoDuration.Format(value), IsQuoted: false);
 
-    /// <summary>Splits <c>target-view-time - 10ms</c> into the parameter (To), whether the sign is minus, and the offset (By); null for an absolute duration.</summary>
+    /// <summary>Splits <c>target-view-time - 10ms</c> into the parameter (To), whether the sign is minus, and the
+    /// offset (By); null for an absolute duration.</summary>
     internal static (string To, bool IsLess, YamlScalar? By)? Relation(YamlNode node)
     {
         if (node is not YamlScalar scalar) return null;

@@ -35,7 +35,8 @@ internal static class ShareFormat
             new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = max }),
     };
 
-    /// <summary>Parses a fraction. Anything else goes to the parser of percentages, which also reports the errors.</summary>
+    /// <summary>Parses a fraction. Anything else goes to the parser of percentages, which also reports the
+    /// errors.</summary>
     private static long Parse(string text, decimal max)
     {
         if (Numeral.Plain(text) is not { } plain
